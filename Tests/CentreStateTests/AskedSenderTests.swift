@@ -24,6 +24,6 @@ struct AskedSenderTests {
         #expect(try asked() == [fixture.number(of: "W2")], "one card each: the newest is compared with the papers")
         try want("W3", "Дауренов Алан", at: kostanay)
         #expect(try asked() == [fixture.number(of: "W1")])
-        #expect(try fixture.store.subjects.conflicts(limit: 9).map(\.record) == [fixture.number(of: "W1")])
+        #expect(try fixture.store.subjects.conflictList(limit: 9).pairs.map(\.record) == [fixture.number(of: "W1")])
     }
 }

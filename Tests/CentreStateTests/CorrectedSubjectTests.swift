@@ -91,17 +91,17 @@ import Wire
         let mistyped = personWithFather(iin: "850707100071", "Абенова", "Асел")
         try register("CR-2", "P3", card("75-3", mistyped), correctedTo: known)
         #expect(try findings("V110") == [false])
-        #expect(try fixture.store.subjects.conflicts(limit: 10).isEmpty)
+        #expect(try fixture.store.subjects.conflictList(limit: 10).pairs.isEmpty)
         #expect(try cases(first) == ["P1", "P3"])
         // Another field resolves nothing.
         let namesake = personWithFather(iin: "850707400010", "Абенова", "Асел")
         try register("CR-2", "P4", card("75-4", namesake), correctedTo: [("case_no", .text("75-5"))])
         #expect(try findings("V110").count { $0 } == 1)
-        #expect(try fixture.store.subjects.conflicts(limit: 10).map(\.code) == ["V110"])
+        #expect(try fixture.store.subjects.conflictList(limit: 10).pairs.map(\.code) == ["V110"])
         #expect(try fixture.store.waiting(upTo: 9).persons().number == 1)
         // The same typing error again is a doubt about both others.
         try register("CR-2", "P5", card("75-6", mistyped))
-        let conflicts = try fixture.store.subjects.conflicts(limit: 10)
+        let conflicts = try fixture.store.subjects.conflictList(limit: 10).pairs
         #expect(conflicts.map(\.code) == ["V110", "V110", "V110"])
         #expect(try Set(conflicts.map(\.record)) == Set(cardsInDoubt()))
         #expect(try cardsInDoubt().count == 2)
@@ -125,7 +125,7 @@ import Wire
             replaces: [Dot(at: almaty.last, place: place)])
         almaty.amend(.correct, "CR-2", record: ("MVD", "P2"), "P2-d", [wrong])
         try fixture.send(almaty)
-        let conflicts = try fixture.store.subjects.conflicts(limit: 10)
+        let conflicts = try fixture.store.subjects.conflictList(limit: 10).pairs
         #expect(conflicts.map(\.code) == ["V110"])
         #expect(try conflicts.map(\.record) == cardsInDoubt())
     }

@@ -158,13 +158,20 @@ struct MatterTests {
             try centre.fixture.send(centre.almaty)
             return try centre.fixture.store.waiting(upTo: 99, except: []).searchPairs()?.isPartial
         }
-        for place in 0...CentreSubjects.comparedSearches.desk {
+        for place in 0...30 {
             if place == 1 { #expect(try isPartial() == false) }
             let card = StoryCard.search("W\(place)", StatedPerson("", birth: nil, paper: "N\(1_234_500 + place)"))
             centre.almaty.register(card.kind, card.name, card.fields)
         }
         #expect(try isPartial() == true)
-        #expect(try centre.fixture.store.waiting(upTo: 99).searchPairs()?.isPartial == false, "the second visit")
+        let subjects = centre.fixture.store.subjects
+        try subjects.compareSearches(5)
+        #expect(try subjects.conflictList(limit: 9).uncompared == 26)
+        try subjects.compareSearches(50)
+        try centre.send(StoryCard("CR-1", "C1", nil, ["case_no": "75-9"]))
+        #expect(try subjects.conflictList(limit: 9).uncompared == 0, "the card names nobody")
+        try centre.send(.suspect("P1", StatedPerson("", birth: nil, paper: "N7654321")))
+        #expect(try subjects.conflictList(limit: 9).uncompared == 31)
     }
 
     // MARK: An ending reaches every account of its matter

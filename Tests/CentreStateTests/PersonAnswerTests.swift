@@ -12,7 +12,7 @@ extension PersonStoreTests {
         try want("W1", StatedPerson(Self.ali, iin: Self.one))
         try want("W2", StatedPerson(Self.ali, iin: Self.two))
         let pair = SubjectBonds.Bond(try fixture.subject(of: "W1"), try fixture.subject(of: "W2"))
-        #expect(try fixture.store.subjects.conflicts(limit: 9).map(\.pair) == [pair])
+        #expect(try fixture.store.subjects.conflictList(limit: 9).pairs.map(\.pair) == [pair])
         #expect(try fixture.act(.link(pair)) == .recorded)
         #expect(try fixture.act(.link(pair)) == .refused("linked"))
         #expect(try openFindings("V110") == [])
@@ -32,7 +32,7 @@ extension PersonStoreTests {
             try check(rebuilding: isRebuilt)
             #expect(try find(.iin(Self.one)).map(\.records.count) == [2])
             #expect(try find(.iin(Self.two)).map(\.records.count) == [3])
-            #expect(try fixture.store.subjects.conflicts(limit: 9).isEmpty)
+            #expect(try fixture.store.subjects.conflictList(limit: 9).pairs.isEmpty)
         }
     }
 
@@ -66,7 +66,7 @@ extension PersonStoreTests {
         #expect(try fixture.act(.unlink(ends)) == .refused("joined"))
         #expect(try fixture.act(.unlink(second)) == .recorded)
         #expect(try fixture.persons().count == 2)
-        #expect(try fixture.store.subjects.conflicts(limit: 9).isEmpty)
+        #expect(try fixture.store.subjects.conflictList(limit: 9).pairs.isEmpty)
         #expect(try fixture.act(.link(SubjectBonds.Bond(subjects[0], SubjectNumber(999)))) == .refused("no-subject"))
     }
 
@@ -88,7 +88,7 @@ extension PersonStoreTests {
         for isRebuilt in [false, true] {
             try check(rebuilding: isRebuilt)
             #expect(try find(.iin(Self.one)).map(\.records.count) == [1])
-            #expect(try fixture.store.subjects.conflicts(limit: 9).isEmpty)
+            #expect(try fixture.store.subjects.conflictList(limit: 9).pairs.isEmpty)
         }
         // Now the sender states the citizen's number, too.
         let former = after
@@ -96,10 +96,10 @@ extension PersonStoreTests {
         kostanay.correct("WN-1", "W2", as: "W2-b", at: opening, from: former.fields, to: after.fields)
         try fixture.send(kostanay)
         #expect(try fixture.persons().count == 2)
-        #expect(try fixture.store.subjects.conflicts(limit: 9).map(\.pair) == [pair()])
+        #expect(try fixture.store.subjects.conflictList(limit: 9).pairs.map(\.pair) == [pair()])
         #expect(try openFindings("V110") == [fixture.number(of: "W2")])
         #expect(try fixture.act(.unlink(pair())) == .recorded, "he confirms the decision")
-        #expect(try fixture.store.subjects.conflicts(limit: 9).isEmpty && openFindings("V110").isEmpty)
+        #expect(try fixture.store.subjects.conflictList(limit: 9).pairs.isEmpty && openFindings("V110").isEmpty)
         #expect(try fixture.act(.link(pair())) == .recorded, "he takes it back")
         for isRebuilt in [false, true] {
             try check(rebuilding: isRebuilt)
@@ -159,18 +159,18 @@ extension PersonStoreTests {
         let twins = SubjectBonds.Bond(subjects[0], subjects[1])
         #expect(try fixture.act(.unlink(twins)) == .recorded)
         #expect(try fixture.act(.link(SubjectBonds.Bond(subjects[1], subjects[2]))) == .recorded)
-        #expect(try fixture.store.subjects.conflicts(limit: 9).isEmpty)
+        #expect(try fixture.store.subjects.conflictList(limit: 9).pairs.isEmpty)
 
         kostanay.correct("WN-1", "W3", as: "W3-c", at: opening, from: wrong.fields, to: first.fields)
         try fixture.send(kostanay)
-        #expect(try fixture.store.subjects.conflicts(limit: 9).map(\.pair) == [twins])
+        #expect(try fixture.store.subjects.conflictList(limit: 9).pairs.map(\.pair) == [twins])
         for isRebuilt in [false, true] {
             try check(rebuilding: isRebuilt)
             #expect(try find(.iin(Self.one)).map(\.records.count) == [2])
             #expect(try find(.iin(Self.two)).map(\.records.count) == [1])
         }
         #expect(try fixture.act(.unlink(twins)) == .recorded, "he confirms the decision")
-        #expect(try fixture.store.subjects.conflicts(limit: 9).isEmpty)
+        #expect(try fixture.store.subjects.conflictList(limit: 9).pairs.isEmpty)
     }
 
     /// A thief had the papers of another man.

@@ -186,7 +186,9 @@ struct PersonOrderTests {
     @Test func anOfficialIsAskedIfACardSaysTheSameAsThatOfAnotherPerson() throws {
         let pair = try Pair(Self.numbers.prefix(2).map { StatedPerson("Дәуренов Алан Бекзатұлы", iin: $0) })
         let fixture = pair.fixture
-        func asked() throws -> [SubjectBonds.Bond] { try fixture.store.subjects.conflicts(limit: 9).map(\.pair) }
+        func asked() throws -> [SubjectBonds.Bond] {
+            try fixture.store.subjects.conflictList(limit: 9).pairs.map(\.pair)
+        }
         #expect(try fixture.act(.unlink(pair.subjects)) == .recorded)
         #expect(try asked() == [])
         try pair.correct(1, to: Self.numbers[0])

@@ -106,7 +106,7 @@ struct PersonRaiseTests {
         try raise()
         #expect(try find(Self.one).map(\.bonds) == [[same]])
         #expect(try find(Self.one).map(\.records.count) == [2])
-        #expect(try fixture.store.subjects.conflicts(limit: 9).isEmpty)
+        #expect(try fixture.store.subjects.conflictList(limit: 9).pairs.isEmpty)
         #expect(try fixture.store.findings.list(.init(code: "V110", isOpen: true, limit: 9)).isEmpty)
         #expect(try fixture.act(.unlink(same)) == .recorded)
         #expect(try find(Self.one).map(\.records.count) == [1])
@@ -217,7 +217,7 @@ struct PersonRaiseTests {
             if isRaised { try fixture.raise() }
             #expect(throws: StorageError.derivingPersons) { try find(Self.one) }
             #expect(throws: StorageError.derivingPersons) { try fixture.store.accounts.list(limit: 9) }
-            #expect(throws: StorageError.derivingPersons) { try fixture.store.subjects.conflicts(limit: 9) }
+            #expect(throws: StorageError.derivingPersons) { try fixture.store.subjects.conflictList(limit: 9).pairs }
             #expect(try fixture.store.derivedPercent() != nil)
             #expect(try fixture.store.check.accounts().obstacle == .deriving)
         }

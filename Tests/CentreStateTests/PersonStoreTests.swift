@@ -226,13 +226,13 @@ import Wire
         let opening = try want("W2", wrong, at: kostanay)
         let card = wrong.fields
         #expect(try openFindings("V109") == [fixture.number(of: "W2")])
-        #expect(try fixture.store.subjects.conflicts(limit: 9).map(\.code) == ["V109"])
+        #expect(try fixture.store.subjects.conflictList(limit: 9).pairs.map(\.code) == ["V109"])
         var right = wrong
         right.iin = Self.two
         kostanay.correct("WN-1", "W2", as: "W2-c", at: opening, from: card, to: right.fields)
         try fixture.send(kostanay)
         #expect(try openFindings("V109") == [])
-        #expect(try fixture.store.subjects.conflicts(limit: 9).isEmpty)
+        #expect(try fixture.store.subjects.conflictList(limit: 9).pairs.isEmpty)
         for isRebuilt in [false, true] {
             try check(rebuilding: isRebuilt)
             #expect(try find(.iin(Self.one)).map(\.records.count) == [1])

@@ -250,11 +250,11 @@ import Wire
             try #require(try fixture.store.subjects.find(.iin(iin)).first).number
         }
         let other = SubjectBonds.Bond(try subject("850707100011"), try subject("850707400011"))
-        #expect(try fixture.store.subjects.conflicts(limit: 10).count == 2)
+        #expect(try fixture.store.subjects.conflictList(limit: 10).pairs.count == 2)
         let parts = try fixture.store.personalData.lines(of: [subject("850707400010")]).flatMap(\.parts)
         try act(.block, 1, parts, in: fixture)
         try act(.destroy, 1, in: fixture)
-        #expect(try fixture.store.subjects.conflicts(limit: 10).map(\.pair) == [other])
+        #expect(try fixture.store.subjects.conflictList(limit: 10).pairs.map(\.pair) == [other])
     }
 
     /// The act names slots, so its destruction would take whoever is there.

@@ -92,6 +92,23 @@ struct ProceedingStoreTests {
         try fixture.apply([.own([])])
     }
 
+    @Test func onlyADecisionConfirmsAnInspectionAndAnExtensionReopensIt() throws {
+        func standing() throws -> [String] {
+            try fixture.send(almaty)
+            return try states()[0] + fixture.rows("SELECT count(f_confirmed_decision) FROM fact_in_1")[0]
+        }
+        appoint("A1", by: almaty, [("registration_decision", .text("REG")), ("term.to", .day(Self.today))])
+        #expect(try standing() == ["STATED-REG", "0", "0", "0"])
+        decide("D1", on: "A1", "REG", by: almaty)
+        #expect(try standing() == ["REG", "1", "0", "1"])
+        almaty.register(
+            "IN-2", "X1", sender: "INSP",
+            [("appointment_ref", .text("INSP/A1")), ("new_end", .day(Self.today.adding(days: 9)))])
+        #expect(try standing() == ["TERM-FILED", "0", "0", "1"])
+        decide("D2", on: "A1", "REG", after: "KZ-75/D1", by: almaty)
+        #expect(try standing() == ["REG", "1", "0", "1"])
+    }
+
     // MARK: Order
 
     /// The act states a decision itself, as older senders do. So it has an account before its steps are known.

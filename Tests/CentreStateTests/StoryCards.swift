@@ -113,9 +113,14 @@ final class StoryCentre {
 
     func correct(_ name: String, _ path: String, to text: String) throws {
         let (card, at) = try #require(sent[name])
-        let after = card.fields.map { $0.0 == path ? (path, Value.text(text)) : $0 }
+        let after = card.fields.map { $0.0 == path ? (path, Day(text: text).map(Value.day) ?? .text(text)) : $0 }
         almaty.correct(card.kind, name, as: name + "-c", at: at, from: card.fields, to: after)
         try fixture.send(almaty)
+    }
+
+    func upgrade() throws {
+        _ = try fixture.raise()
+        try fixture.finishDeferredWork()
     }
 
     func pass(days: UInt64) throws {
@@ -149,7 +154,7 @@ final class StoryCentre {
     }
 
     /// Returns the rules of the pairs that wait for an official.
-    func pairs() throws -> [String] { try fixture.store.subjects.conflicts(limit: 99).map(\.code) }
+    func pairs() throws -> [String] { try fixture.store.subjects.conflictList(limit: 99).pairs.map(\.code) }
 
     /// Returns the number of pairs with an open search, as the desk shows it.
     func pairsOnDesk() throws -> Int? { try fixture.store.waiting(upTo: 99, except: []).searchPairs()?.number }

@@ -54,7 +54,7 @@ import Wire
 
     /// Returns the subjects of the oldest conflict that waits for a decision, or of the oldest with this code.
     private func waiting(_ code: String? = nil) throws -> SubjectBonds.Bond {
-        let conflicts = try fixture.store.subjects.conflicts(limit: 10)
+        let conflicts = try fixture.store.subjects.conflictList(limit: 10).pairs
         return try #require(conflicts.first { code == nil || $0.code == code }).pair
     }
 
@@ -106,22 +106,22 @@ import Wire
 
     @Test func aConflictWaitsForADecision() throws {
         try suspect("P1", iin: "850707100017", "Абенова")
-        #expect(try fixture.store.subjects.conflicts(limit: 10).isEmpty)
+        #expect(try fixture.store.subjects.conflictList(limit: 10).pairs.isEmpty)
         // A card with the number of another person gives V109. A card with the name and birth date of another person
         // gives V110.
         try suspect("P2", iin: "850707100017", "Ким", "Ольга", birth: "1990-01-01")
         try suspect("P3", iin: "850707400010", "Абенова")
-        let waiting = try fixture.store.subjects.conflicts(limit: 10)
+        let waiting = try fixture.store.subjects.conflictList(limit: 10).pairs
         #expect(waiting.map(\.code).sorted() == ["V109", "V110"])
         let same = try #require(waiting.first { $0.code == "V110" }?.pair)
         let other = try #require(waiting.first { $0.code == "V109" }?.pair)
         #expect(try act(.unlink(other)) == .recorded)
         #expect(try act(.link(same)) == .recorded)
-        #expect(try fixture.store.subjects.conflicts(limit: 10).isEmpty)
+        #expect(try fixture.store.subjects.conflictList(limit: 10).pairs.isEmpty)
         #expect(try fixture.store.check.accounts().holds)
         // A decision is final: the same finding on a further card is no new conflict.
         try suspect("P4", iin: "850707400010", "Абенова")
-        #expect(try fixture.store.subjects.conflicts(limit: 10).isEmpty)
+        #expect(try fixture.store.subjects.conflictList(limit: 10).pairs.isEmpty)
     }
 
     /// Two persons have one name and birth date, and a card without an IIN was decided to be about the first.
@@ -138,7 +138,7 @@ import Wire
         let counts = try ["850707100017", "850707400010"].map { number in
             try fixture.store.subjects.find(.iin(number)).map(\.records.count)
         }
-        let codes = try fixture.store.subjects.conflicts(limit: 10).map(\.code)
+        let codes = try fixture.store.subjects.conflictList(limit: 10).pairs.map(\.code)
         #expect(counts == [[2], [1]] && Set(codes) == ["V110"])
         // The next card of the decided case follows the decision, and a correction leaves the other card undecided.
         try suspect("P5", iin: nil, "Абенова")
@@ -154,7 +154,7 @@ import Wire
         #expect(try act(.link(waiting())) == .recorded)
         try suspect("P3", iin: nil, "Абенова")
         #expect(try fixture.store.subjects.find(.iin("850707100017")).map(\.records.count) == [3])
-        #expect(try fixture.store.subjects.conflicts(limit: 10).isEmpty)
+        #expect(try fixture.store.subjects.conflictList(limit: 10).pairs.isEmpty)
     }
 
     /// Returns the codes of the open findings on linking.
@@ -169,7 +169,7 @@ import Wire
         try suspect("P2", iin: "850707100017", "Ким", "Ольга", birth: "1990-01-01")
         try suspect("P3", iin: "850707400010", "Абенова")
         #expect(try open() == ["V109", "V110"])
-        let conflicts = try fixture.store.subjects.conflicts(limit: 10)
+        let conflicts = try fixture.store.subjects.conflictList(limit: 10).pairs
         #expect(try act(.unlink(#require(conflicts.first { $0.code == "V109" }).pair)) == .recorded)
         #expect(try open() == ["V110"])
         #expect(try act(.link(#require(conflicts.first { $0.code == "V110" }).pair)) == .recorded)

@@ -96,7 +96,7 @@ struct ProceedingCards: ProceedingStore {
 
     /// Adds a step with the digest that a node gives it. Returns its name.
     @discardableResult
-    mutating func step(to state: String, in opening: String, on day: Day) throws -> String {
+    mutating func step(to state: String, in opening: String, on day: Day, reason: String? = nil) throws -> String {
         let found = try #require(try proceeding(named: opening))
         let next = try #require(found.state.nextSteps(in: found.edition).first { $0.state.code == state }, "\(state)")
         let kind = try #require(found.edition.kind(next.step.kind))
@@ -105,6 +105,9 @@ struct ProceedingCards: ProceedingStore {
             (kind.field(role: .seenStep)?.number, found.state.last.name),
         ]
         var values = try texts.map { FieldValue(field: try #require($0), value: .text($1)) }
+        if let reason {
+            values.append(FieldValue(field: try #require(kind.field(path: "reasons")).number, value: .text(reason)))
+        }
         let judgement = found.judgement(of: nil, at: .centre, today: day)
         if let basis = found.basis(for: Values(values), kind: kind, by: judgement) {
             values.append(FieldValue(field: try #require(kind.field(role: .stepBasis)).number, value: .text(basis)))

@@ -66,11 +66,37 @@ struct PublicFactsTests {
         try change("SUSPEND", on: "2026-05-07")
         try change("RESUME", on: "2026-05-12")
         #expect(try code(on: "2026-05-11") == "SUSPENDED" && code(on: "2026-05-12") == "REG")
+        #expect(try code(on: "2026-05-06") == "REG" && code(on: "2026-05-21") == "EXPIRED")
+        try cards.step(to: "REG", in: name, on: Self.day)
         #expect(try code(on: "2026-05-25") == "REG" && code(on: "2026-05-26") == "EXPIRED")
         _ = try cards.addExample("IN-3", on: Self.day, [("in1-000014", "KZ-39/2026/IN-1/000001-P")])
         let answer = try #require(try facts(of: name, on: "2026-06-20"))
         #expect(answer.heading?.code == "ENDED" && answer.heading?.since == "2026-06-10")
         #expect(answer.cards.last?.facts.map(\.value) == ["17-Н", "10.06.2026", "1"])
+    }
+
+    @Test mutating func onlyAnOfficerMovesTheEndOfAnInspection() throws {
+        let name = try registered()
+        func standing() throws -> String {
+            let state = try #require(try cards.proceeding(named: name)).state
+            return "\(state.state.code) \(try facts(of: name, on: "2030-01-01")?.heading?.since ?? "")"
+        }
+        let seen = try #require(try cards.proceeding(named: name)).basis.text
+        let extended = try cards.addExample("IN-2", on: Self.day)
+        #expect(try standing() == "TERM-FILED 2026-05-21" && facts(of: name)?.heading?.isValid == true)
+        #expect(throws: NodeError.self) { try cards.proceeding(named: name)?.requireUnchanged(since: seen) }
+        try cards.step(to: "REG", in: name, on: Self.day)
+        #expect(try standing() == "REG 2026-06-12" && facts(of: name)?.cards[1].facts.last?.value == "11.06.2026")
+        let field = try #require(cards.catalogue.newest.kind("IN-2")?.field(path: "new_end"))
+        let second = try cards.addExample("IN-2", on: Self.day, [("in2-000003", "in2-000004")])
+        try cards.correct(second, field, to: .day(Day(year: 2027, month: 6, day: 11)))
+        #expect(try standing() == "TERM-FILED 2026-06-12")
+        try cards.step(to: "REFUSED", in: name, on: Self.day, reason: "IA-04")
+        #expect(try standing() == "REG 2026-06-12", "only the extension is refused")
+        try cards.correct(extended, field, to: .day(Day(year: 2026, month: 6, day: 15)))
+        #expect(try standing() == "TERM-FILED 2026-06-12")
+        try cards.step(to: "REFUSED", in: name, on: Self.day, reason: "IA-01")
+        #expect(try facts(of: name)?.heading?.code == "REFUSED")
     }
 
     @Test mutating func anAgencyCannotRegisterItsOwnInspection() throws {
@@ -106,7 +132,7 @@ struct PublicFactsTests {
         #expect(shown["act_no"] == "17-Т")
         #expect(shown["body"]?.contains("инспекциясы") == true)
         #expect(shown["term.from"] == "04.05.2026" && shown["term.to"] == "20.05.2026")
-        #expect(answer.cards[1].facts.map(\.value) == ["17-Т/1", "11.06.2026"], "the extension")
+        #expect(answer.cards[1].facts.map(\.value) == ["17-Т/1"], "no officer has granted the extension")
         let text = String(decoding: answer.bytes, as: UTF8.self)
         for hidden in ["Қасымов", "Иванова", "Оспанов", "Сейтқали", "Ахметов", "940740000109", "Дала", "Абай"] {
             #expect(!text.contains(hidden), "\(hidden)")

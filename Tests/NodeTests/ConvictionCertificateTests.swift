@@ -125,6 +125,22 @@ struct ConvictionCertificateTests {
         try await nodes.close()
     }
 
+    @Test func aForeignConvictionIsNamedAndAnImpossibleBirthDateIsRefused() async throws {
+        let nodes = try await JoinedNodes()
+        let card = try #require(nodes.node.catalogue.newest.kind("FC-1")).example
+        try await nodes.register(cards: [card])
+        try await nodes.untilAccountsAreDerived()
+        let person = try JSONFields(#require(JSONReader.read(Array(card.utf8))["person"]))
+        let (iin, surname, name) = try (person.text("iin"), person.text("surname"), person.text("name"))
+        let text = try await nodes.certificate(iin, surname, name, person.text("birth_date"))
+        #expect(text.contains("№ 6-2/") && !text.contains(ConvictionCertificate.none.kk))
+        let refusal = await #expect(throws: NodeError.self) {
+            _ = try await nodes.certificate(iin, surname, name, "2085-07-07")
+        }
+        #expect(refusal?.field == "birth")
+        try await nodes.close()
+    }
+
     @Test func aFineGivesNoCleanCertificateToAConvictWithAWrongLetter() async throws {
         let nodes = try await JoinedNodes()
         let catalogue = nodes.node.catalogue.newest

@@ -65,7 +65,10 @@ struct ExportTests {
             verb: "block", matter: nil, iin: Self.iin, subject: nil, records: [], ground: "94-V/24/1/4", act: act)
         _ = try await matters.begin(.block, block, officer)
         let blocked = try await export(nodes)
-        #expect(blocked.totals.blocked == 1 && !blocked.text.contains(Self.iin))
+        let line = try #require(blocked.records.first)
+        #expect(blocked.totals.blocked == 1 && line["wanted"]?["iin"] == .string(Self.iin))
+        #expect(blocked.text.ranges(of: Self.iin).count == 1, "only the open notice identifies the person")
+        #expect(line["caveats"] == .texts(["omitted_values"]) && line["restriction_cases"]?.line == "[1]")
         #expect(blocked.records.first?["subjects"] == JSONValue.null)
         let destroy = PersonalChangeRequest(
             verb: "destroy", matter: 1, iin: nil, subject: nil, records: [], ground: nil, act: act)

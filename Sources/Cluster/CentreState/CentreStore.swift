@@ -315,9 +315,14 @@ package final class CentreStore: Sendable {
             return !entries.allSatisfy(\.isAuditedRead)
         }
 
-        var isOnlyReads: Bool {
-            guard case .proposal(_, let batch) = self, case .own(let entries) = batch.content else { return false }
-            return !entries.isEmpty && entries.allSatisfy(\.isAuditedRead)
+        var changeOfPersons: SearchPairMemory.Change {
+            guard case .proposal(_, let batch) = self else { return .nothing }
+            switch batch.content {
+            case .own(let entries):
+                return entries.isEmpty ? .cards : entries.allSatisfy(\.isAuditedRead) ? .nothing : .decisions
+            case .batch(_, _, _, _, _, let entries): return entries.allSatisfy(\.concernsNobody) ? .nothing : .cards
+            default: return .cards
+            }
         }
 
         package var mark: LogPosition {
@@ -338,10 +343,10 @@ package final class CentreStore: Sendable {
         if index.lacks > 0 { throw .incompleteIndex(lacks: index.lacks) }
         idle.wait()
         defer { idle.signal() }
-        var isOnlyReads = entries.allSatisfy(\.isOnlyReads)
+        var change = entries.map(\.changeOfPersons).max() ?? .nothing
         var (applied, indexing, law) = try transact(entries) { () throws(StorageError) in
             let next = try more()
-            if next?.isOnlyReads == false { isOnlyReads = false }
+            change = max(change, next?.changeOfPersons ?? .nothing)
             return next
         }
         applied.durable = LogIndex(file.durableMark)
@@ -358,7 +363,7 @@ package final class CentreStore: Sendable {
             // undone.
             indexTrouble.withLock { $0 = error }
         }
-        searchPairs.noteTransaction(isOnlyReads: isOnlyReads, nextDue: applied.nextDue)
+        searchPairs.note(change, nextDue: applied.nextDue)
         return applied
     }
 

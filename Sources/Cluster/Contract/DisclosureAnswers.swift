@@ -56,6 +56,10 @@ package struct DisclosureAnswer: PlainAnswer, DescribedValue {
     package var digest: String
     /// Subjects that are perhaps the same person. The paper has none of their data.
     @OptionalMember package var perhaps: [String]
+    /// Doubts about the person in the request, for the officer.
+    @OptionalMember package var warnings: [DocumentProblemAnswer] = []
+    /// Territories that the centre has not heard from in the last hour. The paper can lack their newest cards.
+    @OptionalMember package var silentTerritories: [FreshnessAnswer] = []
 
     package init(text: String, digest: String, perhaps: [String] = []) {
         self.text = text

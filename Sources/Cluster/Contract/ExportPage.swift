@@ -18,6 +18,15 @@ package struct ExportPage: PlainAnswer, DescribedValue {
     package var next: String?
     /// Totals of this page and all earlier pages.
     package var totals: ExportTotals
+    /// Records of this page whose restricted values were omitted.
+    @OptionalMember package var restricted: [Restricted] = []
+
+    package struct Restricted: PlainAnswer {
+        package var number: String
+        package var cases: [UInt64]
+
+        package init(number: String, cases: [UInt64]) { (self.number, self.cases) = (number, cases) }
+    }
 
     package init(lines: String, next: String?, totals: ExportTotals) {
         (self.lines, self.next, self.totals) = (lines, next, totals)
@@ -27,7 +36,7 @@ package struct ExportPage: PlainAnswer, DescribedValue {
 /// Control totals of an export.
 package struct ExportTotals: PlainAnswer {
     package var records: UInt64 = 0
-    /// Records with a card to load.
+    /// Records with the member `card`.
     package var cards: UInt64 = 0
     package var cancelled: UInt64 = 0
     /// Entries in the histories of the records.

@@ -22,3 +22,19 @@ package enum GapWords {
 
     package static func unreadableWarning(_ names: String) -> String { unreadableRecords(names).en }
 }
+
+extension GapWords {
+    /// Words before a list of offline territories.
+    package static let silent = Labels(
+        en: "The paper can lack new cards of territories that were not heard from in the last hour",
+        kk: "Құжатта соңғы сағатта байланысқа шықпаған аумақтардың жаңа карточкалары ескерілмеуі мүмкін",
+        ru: "В документе могут быть не учтены новые карточки территорий без связи за последний час")
+
+    /// Returns the warning on a list of possible matches.
+    package static func uncompared(_ count: UInt64) -> Labels {
+        Labels(
+            en: "The list can be incomplete. Wanted persons not yet compared with the newest cards: \(count).",
+            kk: "Тізім толық болмауы мүмкін. Жаңа карточкалармен әлі салыстырылмаған іздеудегілер: \(count).",
+            ru: "Список может быть неполным. Разыскиваемых, ещё не сверенных с новыми карточками: \(count).")
+    }
+}

@@ -8,8 +8,11 @@ package struct ListPage: ContractValue {
     package var total: UInt64?
     /// Number of restrictions that keep rows off a list of register entries.
     package var blockCount: UInt64 = 0
+    /// Number of wanted persons whose possible matches the list can lack.
+    package var uncompared: UInt64 = 0
 
     package static let (nextField, totalField) = ("Esep-Next", "Esep-Total")
+    package static let uncomparedField = "Esep-Uncompared"
     /// Value of `nextField` on the last page. Only a release without cursors omits the field.
     package static let end = "end"
     /// Page size for reading a whole list. Such a page fits into a forwarded response.

@@ -1,3 +1,5 @@
+package import Law
+
 /// `GET /v1/proceedings`.
 package struct ProceedingListAnswer: PlainAnswer, DescribedValue {
     package static let schema = Schema("ProceedingList", Self.self)
@@ -129,9 +131,29 @@ package struct ProceedingAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var restsOn: String? = nil
     /// State of the matter after cards that are no steps, as the public check says it.
     @OptionalMember package var heading: HeadingAnswer? = nil
+    /// Last day of the matter for the public, if later cards state another day than the opening card.
+    @OptionalMember package var lastDay: String? = nil
+    /// Last day that a registration would grant now, and the numbers of the cards that request it.
+    @OptionalMember package var requestedDay: String? = nil
+    @OptionalMember package var requestedBy: [String] = []
+
+    /// Labelled lines about these days.
+    package var validityLines: [(label: Labels, text: String)] {
+        let lines = [
+            (Labels(en: "Last day of the term", kk: "Мерзімнің соңғы күні", ru: "Последний день срока"), lastDay),
+            (
+                Labels(en: "Requested last day", kk: "Сұралған соңғы күн", ru: "Запрошенный последний день"),
+                requestedDay
+            ),
+        ]
+        return lines.compactMap { label, day in day.flatMap { Day(text: $0) }.map { (label, $0.words) } }
+    }
+
+    package static let requestedByLabel = Labels(en: "Requested by", kk: "Сұраған карточка", ru: "Запрошен карточкой")
 
     private enum CodingKeys: String, CodingKey {
         case line, law, isClosed, steps, grounds, next = "next_steps", facts, restsOn, heading
+        case lastDay, requestedDay, requestedBy
     }
 
     package init(

@@ -44,7 +44,8 @@ package struct RemarkAnswer: PlainAnswer, DescribedValue {
         let message = edition?.rule(code)?.message[language] ?? code
         let states = edition?.accountTypes.first { $0.code == account }?.states
         let name = states?.first { $0.code == state }?.labels[language]
-        let details = [name, day.map(Self.written), territory].compactMap(\.self)
+        let isContradiction = edition?.nationalTests.contains { $0.code == code && $0.isContradiction } ?? false
+        let details = [isContradiction ? record : name, day.map(Self.written), territory].compactMap(\.self)
         return details.isEmpty ? message : "\(message) (\(details.joined(separator: ", ")))"
     }
 

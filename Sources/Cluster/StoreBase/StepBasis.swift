@@ -30,6 +30,8 @@ package struct StepBasis: Hashable, Sendable {
 
     /// Digest of the opening card under 0, and those of other cards under the fields that name them.
     private var digests: [FieldNumber: String]
+    /// Last day that the cards request, if officers decide on it. Another day outdates no step, but needs a new one.
+    package var requestedDay: Day?
 
     package init(opening: Version) { digests = [0: Self.digest(opening.lines)] }
 
@@ -41,7 +43,10 @@ package struct StepBasis: Hashable, Sendable {
     }
 
     /// Text that a step stores.
-    package var text: String { digests.sorted { $0.key < $1.key }.map(Self.word).joined(separator: " ") }
+    package var text: String {
+        let day = requestedDay.map { [Validity.basisPrefix + $0.text] } ?? []
+        return (digests.sorted { $0.key < $1.key }.map(Self.word) + day).joined(separator: " ")
+    }
 
     /// Returns true if a step rests on other versions than these, or was corrected itself. A named card counts only if
     /// both the author and this node have it.
@@ -97,5 +102,13 @@ extension Edition {
         proceedings.flatMap { proceeding in
             proceeding.namingFields(in: self).filter { $0.canName(kind) }.map { (proceeding.opening, $0.path) }
         }
+    }
+}
+
+extension SenderRegister {
+    /// True if a legacy record consists of cards of closed loads, which a supervisor has reconciled with their source.
+    /// A correction can turn such a card into another act.
+    package func isMigrated(_ documents: [DocumentEntry]) -> Bool {
+        documents.allSatisfy { $0.act.opens && sender($0.sender)?.closedLoad != nil }
     }
 }

@@ -255,10 +255,12 @@ package struct Client: Sendable {
     ) async throws -> ListPage {
         let (body, fields) = try await response(
             operation.path() + Self.queryText(query), operation, body: request?.bytes)
-        return try ListPage(
+        var page = try ListPage(
             JSONReader.read(body), cursor: fields.first(name: ListPage.nextField),
             total: fields.first(name: ListPage.totalField).flatMap { UInt64($0) }, of: operation,
             query: Dictionary(query) { $1 }.compactMapValues(\.self))
+        page.uncompared = fields.first(name: ListPage.uncomparedField).flatMap { UInt64($0) } ?? 0
+        return page
     }
 
     private func response(

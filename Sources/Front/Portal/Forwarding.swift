@@ -109,6 +109,7 @@ package enum Forwarding {
         if reply.isIncomplete || reply.unreadable != nil { head.append(.init("incomplete", .bool(true))) }
         if let names = reply.unreadable { head.append(.init("unreadable", .string(names))) }
         if reply.blockCount > 0 { head.append(.init("blocks", .count(reply.blockCount))) }
+        if reply.uncompared > 0 { head.append(.init("uncompared", .count(reply.uncompared))) }
         if let cursor = reply.cursor { head.append(.init("next", .string(cursor))) }
         if let total = reply.total { head.append(.init("total", .count(total))) }
         return JSONValue.object(head).bytes() + [UInt8(ascii: "\n")] + reply.body
@@ -123,6 +124,7 @@ package enum Forwarding {
         reply.isIncomplete = fields.value("incomplete") == .bool(true)
         reply.unreadable = try? fields.text("unreadable")
         reply.blockCount = (try? fields.count("blocks")) ?? 0
+        reply.uncompared = (try? fields.count("uncompared")) ?? 0
         (reply.cursor, reply.total) = (try? fields.text("next"), try? fields.count("total"))
         return reply
     }

@@ -22,6 +22,7 @@ package struct Reply: Hashable, Sendable {
     /// Values of the header fields of a `ListPage`.
     package var cursor: String?
     package var total: UInt64?
+    var uncompared: UInt64 = 0
     private let content: Content
 
     package init(status: Int, contentType: String, body: [UInt8]) {
@@ -70,6 +71,7 @@ extension Reply {
             self = .json(value, status: status)
             guard let page = value as? ListPage else { return }
             (cursor, total, blockCount) = (page.next ?? ListPage.end, page.total, page.blockCount)
+            uncompared = page.uncompared
         case .json(let json): self = .json(json, status: status)
         case .text(let bytes, let type): self.init(status: status, contentType: type, body: bytes)
         case .document(let outcome, let language): self = .acknowledgement(outcome, copies(), in: language)

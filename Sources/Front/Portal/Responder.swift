@@ -225,6 +225,9 @@ extension Response {
             headers[field] = String(reply.blockCount)
         }
         if let cursor = reply.cursor, let field = HTTPField.Name(ListPage.nextField) { headers[field] = cursor }
+        if reply.uncompared > 0, let field = HTTPField.Name(ListPage.uncomparedField) {
+            headers[field] = String(reply.uncompared)
+        }
         if let total = reply.total, let field = HTTPField.Name(ListPage.totalField) { headers[field] = String(total) }
         if reply.status == 401 { headers[.wwwAuthenticate] = "Bearer" }
         // Every cause of status 503 ends by itself, so the client can repeat the request.

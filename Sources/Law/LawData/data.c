@@ -497,11 +497,31 @@ static const unsigned char o_5_envelope[] = {
 static const unsigned char o_5_rules[] = {
 #embed "Released/5/rules.json"
 };
+static const unsigned char o_6_rules[] = {
+#embed "Released/6/rules.json"
+};
+static const unsigned char o_6_inspection[] = {
+#embed "Released/6/INSPECTION.json"
+};
+static const unsigned char o_6_publication[] = {
+#embed "Released/6/PUBLICATION.json"
+};
+static const unsigned char o_6_in_1[] = {
+#embed "Released/6/IN-1.json"
+};
+static const unsigned char o_6_forms[] = {
+#embed "Released/6/forms.json"
+};
 static const unsigned char o_6_envelope[] = {
 #embed "Released/6/envelope.json"
 };
 
 static const struct esep_law_file released[] = {
+    {"6", "rules.json", o_6_rules, sizeof o_6_rules},
+    {"6", "INSPECTION.json", o_6_inspection, sizeof o_6_inspection},
+    {"6", "PUBLICATION.json", o_6_publication, sizeof o_6_publication},
+    {"6", "IN-1.json", o_6_in_1, sizeof o_6_in_1},
+    {"6", "forms.json", o_6_forms, sizeof o_6_forms},
     {"6", "envelope.json", o_6_envelope, sizeof o_6_envelope},
     {"5", "CR-1.json", o_5_cr_1, sizeof o_5_cr_1},
     {"5", "code_lists.json", o_5_code_lists, sizeof o_5_code_lists},

@@ -85,6 +85,8 @@ struct DeskShow: NodeCommand {
         var head = Table(.text(line.name), .text(line.number ?? line.provisional))
         head.add(language.word("state"), "\(line.stateName) (\(line.state))")
         if let until = line.until { head.add(language.word("until"), "\(until), \(language.word(line.term))") }
+        for (label, day) in found.validityLines { head.add(label[language].lowercased(), day) }
+        for card in found.requestedBy { head.add(ProceedingAnswer.requestedByLabel[language].lowercased(), card) }
         head.add(language.word("law"), found.law)
         var parts = [head.text]
         if !found.steps.isEmpty {

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Client
 import Contract
+import Law
 import Terminal
 
 /// Options of a command that lists rows in pages.
@@ -24,6 +25,7 @@ struct PageOptions: ParsableArguments {
                 let page = try await client.page(
                     operation, request, query: query + [("limit", size), ("after", cursor)])
                 try show(page)
+                if page.uncompared > 0 { Console.complain(GapWords.uncompared(page.uncompared).en) }
                 cursor = page.next
             } while all && cursor != nil
         }

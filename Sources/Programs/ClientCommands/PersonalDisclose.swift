@@ -88,6 +88,13 @@ private enum PaperFile {
                 "\(FactWords.perhaps[language]): \(language.word("subject")) \(others). "
                     + language.word("An officer decides with `esep person link` or `unlink`."))
         }
+        for one in sheet.warnings {
+            Console.complain("warning \(one.code) \(one.field): \(one.message); \(one.remedy)")
+        }
+        if !sheet.silentTerritories.isEmpty {
+            let names = sheet.silentTerritories.map { "\($0.territory) (\(DisplayText.age($0.ageSeconds)))" }
+            Console.complain("\(GapWords.silent[words.language]): \(names.joined(separator: ", ")).")
+        }
         guard let path else { return Console.write(Array(sheet.text.utf8), to: 1) }
         let isWritten = FileManager.default.createFile(
             atPath: absolute(path), contents: Data(sheet.text.utf8), attributes: [.posixPermissions: 0o600])

@@ -15,8 +15,9 @@ struct RecordExport: Command {
               esep record export --out all.ndjson --basis "Order 25" \\
                 --purpose archive --data centre
 
-            The member "card" of a line is a document for `esep register`. The last line has control totals. \
-            Restricted and destroyed values are omitted and counted. The output is not encrypted.
+            The export serves other systems; to move Esep, restore a backup. Read the "card" of a line together with \
+            its "caveats". Restricted and destroyed values are omitted, but "wanted" always identifies an open wanted \
+            notice. The last line has control totals. The output is not encrypted.
 
             The exit status is 2 if records are unreadable, or if documents arrived during the export.
             """)
@@ -27,6 +28,7 @@ struct RecordExport: Command {
     var after: String?
     @Option(help: "The legal basis of the export, for the audit log.") var basis: String
     @Option(help: "The purpose of the export, for the audit log.") var purpose: String
+    @Flag(help: "Exit with status 2 if restricted values were omitted.") var complete = false
     @OptionGroup var connection: Connection
 
     static let approved = "The export is approved. The supervisor who requested it can now repeat `esep record export`."
@@ -45,6 +47,11 @@ struct RecordExport: Command {
                 repeat {
                     let page = try await self.page(after: cursor, client)
                     if let file { try file.append(page) } else { try Self.print(page) }
+                    for record in page.restricted {
+                        let cases = record.cases.map { String($0) }.joined(separator: ", ")
+                        Console.complain(
+                            "record \(record.number) lacks its restricted values: restriction case \(cases)")
+                    }
                     (cursor, totals) = (page.next, page.totals)
                     if lastProgress.duration(to: .now) >= .seconds(10) {
                         Console.complain("\(totals.records) records exported so far")
@@ -58,6 +65,12 @@ struct RecordExport: Command {
             throw error
         }
         try Self.report(totals)
+        guard !complete || totals.blocked == 0 else {
+            throw Failure(
+                "The export is written, but lacks values of restricted records: \(totals.blocked).",
+                remedy: "Decide the cases that their lines name in restriction_cases, and export to a new file.",
+                exit: 2)
+        }
     }
 
     private func page(after cursor: String?, _ client: Client) async throws -> ExportPage {

@@ -99,9 +99,16 @@ def destroy(network, body):
 
 
 def carry_bundle(state, step):
-    network, file = state.network, f"{state.network.folder}/{step['id']}"
+    network, files = state.network, [f"{state.network.folder}/{step['id']}-{place}" for place in (1, 2)]
     office, centre = ["--data", network.nodes[step["at"]].directory], ["--data", network.centre.directory]
-    network.cluster.run("bundle", "export", "--to", file + ".bundle", *office)
-    network.cluster.run("bundle", "import", file + ".bundle", "--receipt", file + ".receipt", *centre)
-    network.cluster.run("bundle", "import", file + ".receipt", *office)
-    oracles.check_agreement(state, step["record"], [step["at"]])
+
+    def exchange():
+        if files:
+            file = files.pop(0)
+            network.cluster.run("bundle", "export", "--to", file + ".bundle", *office)
+            network.cluster.run("bundle", "import", file + ".bundle", "--receipt", file + ".receipt", *centre)
+            network.cluster.run("bundle", "import", file + ".receipt", *office)
+
+    exchange()
+    # The centre can block a restricted person's new card after the receipt. The next receipt must bring that decision.
+    oracles.check_agreement(state, step["record"], [step["at"]], carry_restriction=exchange)

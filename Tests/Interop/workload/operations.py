@@ -31,7 +31,7 @@ OPERATIONS = {
     "restore": 0,
 }
 # Sequences that chance would seldom produce.
-STORIES = {"race": 35, "change_back": 4, "lists": 10, "wanted": 10}
+STORIES = {"race": 35, "change_back": 4, "lists": 10, "wanted": 10, "slip": 5}
 
 
 class Operations:
@@ -321,6 +321,16 @@ class Operations:
             codes = self.dice.sample(["CC-188", "CC-189", "CC-190"], self.pick([1, 1, 2]))
             yield from self.correct(do, name, changes={"articles": [{"code": code, "part": "2"} for code in codes]})
         yield from self.connect()
+
+    def slip(self):
+        """An end card has another notice's start or a mistyped year, and may then be corrected."""
+        if notice := (yield from self.plain("WN-1")):
+            right = {"start_ref": "@" + notice, "started": self.cards[notice]["started"], "date": str(TODAY)}
+            right["case_no"] = self.cards[notice].get("case_no")
+            wrong = self.pick([{"started": "2024-02-29"}, {"date": "2062-01-05"}])
+            end = yield from self.plain("WN-2", changes=right | wrong)
+            if end and self.dice.random() < 0.5:
+                yield from self.correct(self.pick(["field", "officer"]), end, changes=right)
 
     def wanted(self):
         """A wanted notice loses what identifies its person, and may then be ended."""

@@ -102,7 +102,7 @@ def check_validity(state, step, before, after):
 # After replication
 
 
-def check_agreement(state, name, offices=None):
+def check_agreement(state, name, offices=None, carry_restriction=None):
     network = state.network
     holders = [node for node, territory in OFFICES.items() if territory in state.holders[name]]
     online = offices or [node for node in holders if network.is_online(node)]
@@ -118,6 +118,8 @@ def check_agreement(state, name, offices=None):
         views = [view(state.show(network.nodes[node], name)) for node in online]
         if found := next(filter(None, (state.differences(one, view(record)) for one in views)), None):
             state.shown.clear()
+            if carry_restriction and "(hidden)" in found:
+                carry_restriction()
         return found
 
     if found := remaining(disagreement):
@@ -145,10 +147,18 @@ def check_articles(state, steps, record):
             state.fail("the merge invents no list", "articles", (shown, lists), steps[0]["record"])
 
 
+def may_end(card, notice):
+    """An end card has no effect before its day, or if its dates contradict the notice."""
+    days = card.get("date", ""), card.get("started", ""), notice.get("started", "")
+    day, stated, start = (one.replace("unknown", "") for one in days)
+    return day <= str(TODAY) and not (day and day < start) and not (stated and start and stated != start)
+
+
 def check_wanted(state, names):
     """A notice that nobody has ended, cancelled, reassigned or destroyed is found by the person that it names."""
     live = {name: state.notices[name] for name in state.notices if state.national[name]["state"] == "accounted"}
-    ended = {state.plain(fields.get("start_ref")) for fields in live.values()} | state.reassigned
+    ends = [(state.plain(fields.get("start_ref")), fields) for fields in live.values()]
+    ended = {name for name, fields in ends if may_end(fields, live.get(name, {}))} | state.reassigned
     results = {}
     for name in (one for one in names if one in live and one not in ended):
         record, fields = state.national[name], live[name]
@@ -234,6 +244,21 @@ def check_pages(state):
             state.fail("a page shows its record as text", f"{page} {response.status}", path, name)
 
 
+def check_export(state):
+    """The export has every open wanted notice, and a caveat for each card that does not tell the whole."""
+    centre = state.network.centre
+    lines = [json.loads(line) for page in centre.pages("export") for line in page["lines"].split("\n") if line]
+    records = [line for line in lines if line["type"] == "record"]
+    exported = {line["wanted"]["entry"] for line in records if line["wanted"]}
+    for entry in centre.get("accounts", type="3", limit=1000, **WHY):
+        if entry["state"] == "WANTED" and entry["number"] not in exported:
+            state.fail("an export names every wanted notice", "", entry)
+    for line in records:
+        for member, caveat in ("omitted", "omitted_values"), ("conflicts", "conflict"):
+            if line[member] and caveat not in line["caveats"]:
+                state.fail("an export states its caveats", caveat, line)
+
+
 def check_all_reads(state):
     centre = state.network.centre
     state.network.settle()
@@ -247,7 +272,7 @@ def check_all_reads(state):
         centre.get(path)
     for target in "postgresql", "clickhouse":
         list(centre.pages("feed", database="test", format=target))
-    list(centre.pages("export"))
+    check_export(state)
     for node in state.network.nodes.values():
         list(node.pages("records", about="true"))
         list(node.pages("discrepancies"))

@@ -64,7 +64,7 @@ final class CentreApply {
     /// Time of the centre: the greatest leader's clock so far, because the clock of a new leader may be behind. A
     /// clock that was far ahead of the next leader's is forgotten. The first value comes from the store, so the result
     /// does not depend on which proposals are applied in one transaction.
-    private var latestMilliseconds: UInt64
+    private(set) var latestMilliseconds: UInt64
     var stamp: Stamp
     /// True if numbers are reserved for lost entries. Nil until this transaction has looked them up.
     var hasReservedNumbers: Bool?

@@ -303,6 +303,9 @@ package struct CentrePreparer: Sendable {
             latest: documents.map(\.stamp).max() ?? first.stamp, claims: [])
         if shown.values != written { record.numbers = written.all.filter { !shown.values[$0.field].contains($0) } }
         if catalogue.level >= 6 { record.legacyDay = earlier }
+        if earlier != nil, stepValues.isEmpty, law.nation.senders.isMigrated(documents.map(\.entry)) {
+            shown.values = shown.values.replacing(by: kind.confirmedValues(ofMigrated: shown.values))
+        }
         record.values = kind.compared(kind.datingArticles(shown.values, in: edition, isAboutPerson: false))
         return record
     }

@@ -21,6 +21,7 @@ final class AccountsCheck {
     private var progress = CentreCheck.Progress(done: 0, total: 0)
     /// Card kinds that account rules use. True if a rule needs a sealed value of the kind.
     private let kinds: [String: Bool]
+    private let today: Day
 
     private static let progressStep: UInt64 = 4096
 
@@ -34,11 +35,14 @@ final class AccountsCheck {
         preparer = store.preparer(salts: AuthorSalts())
         salts = try AuthorSalts.all(connection)
         kinds = store.rules.kinds
+        today = try CentreStore.day(connection)
     }
 
     /// Returns true if accounts wait to be derived again, as after a raise of the level.
     func isDeriving() throws -> Bool {
         if try !PersonRules.areInForce(connection) || InPlaceDerivation.percent(connection) != nil { return true }
+        let overdue = "SELECT 1 FROM due WHERE day < ? AND code = ? LIMIT 1"
+        if try connection.holds(overdue, Int64(today.number), AccountWork.pendingCode) { return true }
         return try connection.holds(
             "SELECT 1 FROM due WHERE day = ? AND code IN (?, ?, ?) LIMIT 1",
             Int64(DeferredWork.day.number), DeferredWork.accounts.rawValue, DeferredWork.moved.rawValue,
@@ -131,6 +135,8 @@ final class AccountsCheck {
         else { return [] }
         let former = preparer.formerVersions(of: record, documents)
         let claims = preparer.claims(of: record, line.parties.map(\.slot), former, documents.first?.closure)
+            .despite(
+                contradicting: try preparer.law.contradictions.targets(of: line.anchor, kind: line.kind, connection))
         let subjects = Dictionary(uniqueKeysWithValues: line.parties.map { ($0.slot, $0.subject) })
         let slots = try AccountRows(connection).slots(of: line.anchor, subjects, persons)
         return try accountEvents(
@@ -151,7 +157,8 @@ final class AccountsCheck {
                     values: { try store.index.values(of: [$0])[0] }
                 ).cards(for: followUp) { slot in line.parties.first { $0.slot == slot }?.subject }
             }
-        ).map { event in
+        ).compactMap { event in
+            if preparer.law.awaitsDates, event.isPending(on: today) { return nil }
             var event = event
             event.scope = event.scope.sealed(by: store.blind)
             return event

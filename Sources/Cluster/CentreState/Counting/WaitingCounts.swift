@@ -127,10 +127,9 @@ package struct WaitingCounts {
     /// persons are derived.
     package func searchPairs() throws(StorageError) -> Count? {
         guard try store.file.read({ try PersonRules.areInForce($0) }) else { return nil }
-        let compared = CentreSubjects.comparedSearches.desk
-        let pairs = try store.subjects.waitingPairs(limit: limit, comparing: compared)
+        let pairs = try store.subjects.waitingPairs(limit: limit)
         var count = count(pairs.sought)
-        count.isPartial = pairs.isPartial
+        count.isPartial = pairs.uncompared > 0
         return count
     }
 

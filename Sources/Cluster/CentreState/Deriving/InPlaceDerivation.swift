@@ -50,7 +50,18 @@ struct InPlaceDerivation: CentreDuty {
             try DueRows(statements: statements).insert(Self.likeness, on: day.adding(days: -1))
         }
         inputs.likenessDays = []
+        for load in law.nation.senders.closedLoads where before.senders.sender(load.sender)?.closedLoad == nil {
+            if try hasDecisionsToConfirm(load.sender) { inputs.senders.insert(load.sender) }
+        }
         try begin(inputs)
+    }
+
+    /// True if a sender has cards whose own statement of a decision counts once its load is closed.
+    private func hasDecisionsToConfirm(_ sender: String) throws -> Bool {
+        let kinds = Set(law.catalogue.editions.flatMap(\.kinds).filter(\.confirmsMigrated).map(\.code))
+        return try kinds.compactMap { law.tables[$0] }.contains {
+            try connection.holds("SELECT 1 FROM \($0.name) WHERE sender = ?", sender)
+        }
     }
 
     /// Key that is due when other rules for the comparison of unnamed persons come into force.

@@ -38,6 +38,7 @@ extension CentreJudge {
     ///
     /// - Parameter waits: tokens under which the finding waits. A record with such a token causes a new judgement.
     func raise(_ finding: Law.Finding, of anchor: Int64, body: String, at: Int64, waits: [Token]) throws {
+        if law.contradictions.codes.contains(finding.code) { apply.judging.contradicting.insert(anchor) }
         let insert = try statements[.raiseFinding]
         try insert.run(
             anchor, at, finding.code, Int64(finding.severity.rawValue), finding.path, finding.other,
@@ -66,6 +67,7 @@ extension CentreJudge {
 
     /// Withdraws a finding that no longer holds. Its row stays and gets the day.
     func withdraw(_ open: OpenFinding, of anchor: Int64, isTold: Bool) throws {
+        if law.contradictions.codes.contains(open.finding.code) { apply.judging.contradicting.insert(anchor) }
         let update = try statements[.withdrawFinding]
         try update.run(Int64(today.number), anchor, open.at, open.finding.code, open.finding.path, open.finding.other)
         try forgetWaits(of: anchor, code: open.finding.code, path: open.finding.path)

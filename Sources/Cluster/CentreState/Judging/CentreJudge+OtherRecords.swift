@@ -19,14 +19,17 @@ extension CentreJudge {
             try noteTestsSatisfiedBefore(record, previous)
             try noteTestsOfRecordsLeftOutBefore(record, previous)
             try noteTestsExplainedBefore(by: previous)
+            try noteComparisons(with: record)
         } else {
             // Findings wait for a new card by its name only if other cards name it.
             if plan.isAwaitedByName, record.isCounted, try isNamed(record) {
                 tokens.append(store.blind.token(AwaitedDomain.record, record.name))
+                try noteComparisons(with: record)
             }
             try noteCounts(changedBy: record)
         }
         for token in tokens { try noteAwaiting(token) }
+        try noteComparisons(inCasesOf: record, previous: previous)
         try noteTestsOfSearches(affectedBy: record, subjects: subjects, previous: previous)
         guard !plan.presenceElsewhere.isEmpty, record.isCounted, record.isOpened, !record.isCancelled else { return }
         let context = ConditionContext(edition: record.judgingEdition, received: today)

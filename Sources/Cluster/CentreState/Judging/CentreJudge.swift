@@ -38,6 +38,10 @@ struct Judging {
 
     var came: [Int64: Came] = [:]
     var again: Set<Key> = []
+    /// Cards whose findings about contradictions have changed.
+    var contradicting: Set<Int64> = []
+    /// Case numbers that cards have connected or separated.
+    var changedCases: Set<String> = []
     /// Days of the newest entries of authors that have sent a batch in this transaction.
     var lastDays: [AuthorNumber: Day] = [:]
     /// New and withdrawn findings that are not sent yet.
@@ -198,8 +202,15 @@ struct CentreJudge: CentreDuty {
         // Tests need persons and accounts. All records are judged when these are derived.
         guard law.persons == .present else {
             (apply.judging.came, apply.judging.again) = ([:], [])
+            (apply.judging.contradicting, apply.judging.changedCases) = ([], [])
             return
         }
+        for (day, key) in due where key.code == AccountWork.pendingCode {
+            try rows.delete(key, on: day)
+            try apply.accounts.deriveAgain(key.anchor)
+        }
+        if !apply.judging.changedCases.isEmpty { try noteComparisonsInChangedCases() }
+        try deriveContradicting()
         try apply.likenessReview.compareTouched()
         for (anchor, came) in apply.judging.came.sorted(by: { $0.key < $1.key }) {
             for test in came.edition.nationPlan(of: came.record.kind).absence {
@@ -213,10 +224,23 @@ struct CentreJudge: CentreDuty {
         apply.judging.again = []
         if !deferred.isEmpty { noted = nil }
         for key in deferred { try judge(key, cause: .due, &noted) }
-        for (day, key) in due {
+        for (day, key) in due where key.code != AccountWork.pendingCode {
             try judge(key, cause: .due, &noted)
             try rows.delete(key, on: day)
         }
+        try judgeAfterContradictions()
+    }
+
+    /// No comparison reads a register, so the second round finds nothing new under the built-in law.
+    private func judgeAfterContradictions() throws {
+        for _ in 0..<4 where !apply.judging.contradicting.isEmpty {
+            try deriveContradicting()
+            try apply.likenessReview.compareTouched()
+            var noted: Noted?
+            for key in apply.judging.again.sorted() { try judge(key, cause: .again, &noted) }
+            apply.judging.again = []
+        }
+        apply.judging.contradicting = []
     }
 
     /// Record with noted tests, which is read once for all of them.
@@ -261,7 +285,8 @@ struct CentreJudge: CentreDuty {
             guard case .missing(let search) = test.probe, let reference = search.reference else { return }
             for test in tests.presence {
                 guard case .found(let search) = test.probe, search.reference == reference else { continue }
-                try judgePresence([test], of: came, anchor: key.anchor, in: noted.view)
+                let named = tests.presence.filter { $0.code == test.code && $0.path == test.path }
+                try judgePresence(test.isContradiction ? named : [test], of: came, anchor: key.anchor, in: noted.view)
             }
         } else {
             let named = tests.presence.filter { $0.code == key.code && $0.path == key.path }

@@ -23,6 +23,7 @@ struct CentreLaw: Sendable {
     private(set) var lastingTests: [String: [String: [TestName]]]
     /// Codes of the rules whose findings answers show beside account entries.
     private(set) var shownBeside: Set<String>
+    let contradictions: ContradictionRules
     /// Card kinds whose tests read the whereabouts of a person; none below level 5.
     private(set) var searchKinds: Set<String>
     /// Codes of all rules that have national tests.
@@ -40,7 +41,7 @@ struct CentreLaw: Sendable {
 
     /// Card kinds that open proceedings.
     private(set) var openings: Set<String>
-    /// Card kinds that are steps of proceedings.
+    /// Card kinds that are steps of proceedings, or can reopen them.
     private(set) var steps: Set<String>
 
     struct References: Sendable {
@@ -91,7 +92,7 @@ struct CentreLaw: Sendable {
         }
         let proceedings = catalogue.editions.flatMap(\.proceedings)
         openings = Set(proceedings.map(\.opening))
-        steps = Set(proceedings.flatMap(\.stepKinds))
+        steps = Set(proceedings.flatMap { $0.stepKinds + $0.validityCards.map(\.kind) })
         references = Self.references(in: catalogue)
         let tests = catalogue.editions.flatMap(\.nationalTests)
         watchedTypes = tests.reduce(into: [:]) { watched, test in
@@ -99,6 +100,7 @@ struct CentreLaw: Sendable {
             for type in test.accountTypes { watched[type, default: []].formUnion(kinds) }
         }
         shownBeside = Set(tests.filter(\.isShownBeside).map(\.code))
+        contradictions = ContradictionRules(catalogue)
         lastingTests = Self.lasting(tests)
         searchKinds = Set(tests.filter { $0.sighting != nil }.map(\.kind))
         testedCodes = Set(tests.map(\.code))
@@ -108,6 +110,9 @@ struct CentreLaw: Sendable {
             for type in test.meant?.types ?? [] { meaningTests[type, default: []].append(test) }
         }
     }
+
+    /// True if an event counts only from its day. Voters below level 7 count it when its card arrives.
+    var awaitsDates: Bool { catalogue.level >= 7 }
 
     /// True if a decision also reaches the person whom it means in its matter. Voters below level 5 do not do that.
     var reachesMeantPersons: Bool { catalogue.level >= 5 }

@@ -8,10 +8,17 @@ import Vault
 package struct CentreExport {
     private let store: CentreStore
     private let preparer: CentrePreparer
+    /// Registers of wanted and missing persons, by the card kind that opens their entries.
+    private var noticeTypes: [String: Set<String>] = [:]
 
     package init(_ store: CentreStore) {
         self.store = store
         preparer = store.preparer(salts: AuthorSalts())
+        for type in store.catalogue.editions.flatMap(\.accountTypes) {
+            for rule in type.rules where rule.effect == .open(.constant(StoredAccount.wanted)) {
+                noticeTypes[rule.kind, default: []].insert(type.code)
+            }
+        }
     }
 
     /// Text that is equal on all nodes of this centre, and differs between clusters.
@@ -37,16 +44,46 @@ package struct CentreExport {
         package var references: [FieldNumber: String] = [:]
         /// Day on which reports count the record.
         package var counted: Day
+        fileprivate var name: String
     }
 
     /// Returns nil if no edition has the record's kind.
     package func resolve(_ stored: StoredRecord) -> Resolved? {
         guard let merged = preparer.merge(stored.documents, accounted: stored.accounted) else { return nil }
-        var resolved = Resolved(document: Self.writable(merged.document), counted: merged.counted)
+        var resolved = Resolved(document: Self.writable(merged.document), counted: merged.counted, name: merged.name)
         for field in merged.kind.fields where !field.isSet && field.namesRecord {
             resolved.references[field.number] = merged.written.text(field.number).map(Self.writable)
         }
         return resolved
+    }
+
+    /// Returns the open wanted notices that a record has opened.
+    package func openNotices(of stored: StoredRecord, _ resolved: Resolved) throws(StorageError) -> [StoredAccount] {
+        guard let types = noticeTypes[stored.kind] else { return [] }
+        return try store.file.readDerived { connection in
+            let select = try connection.statement(CentreAccounts.select + " WHERE type = ? AND scope = ?")
+            return try types.sorted().flatMap { type in
+                select.bind(type, "=" + resolved.name)
+                return try CentreAccounts.all(select).filter(\.isOpenSearch)
+            }
+        }
+    }
+
+    /// True if an officer has decided that a person of the record is, or is not, somebody else.
+    package func hasIdentityDecision(_ anchor: Int64) throws(StorageError) -> Bool {
+        try store.file.read { connection in
+            let subjects = try CentreReading(store: store, connection: connection).subjects(of: anchor).values
+            return try PersonNumbers(connection).members(of: subjects).contains {
+                try connection.holds("SELECT 1 FROM answer WHERE first = ?1 OR second = ?1", Int64($0.number))
+            }
+        }
+    }
+
+    /// True if the card has no effect on a record that it refers to.
+    package func isContradicting(_ stored: StoredRecord) throws(StorageError) -> Bool {
+        try store.file.read {
+            try !preparer.law.contradictions.targets(of: stored.anchor, kind: stored.kind, $0).isEmpty
+        }
     }
 
     /// Spells the internal suffix of a shared id with characters that intake accepts.

@@ -70,6 +70,16 @@ final class CentreNation: NationView {
         }
     }
 
+    func formerValues(of record: NationRecord) -> [Values] {
+        guarded([]) {
+            guard let anchor = try apply.known(RecordID(name: record.name))?.opening.packed,
+                try apply.standing(anchor)?.isAmended == true, let stored = try apply.reading.record(anchor),
+                let merged = apply.preparer.merge(stored)
+            else { return [] }
+            return apply.preparer.formerVersions(of: merged, stored.documents).map(\.values)
+        }
+    }
+
     func records(kind: String, sameSubjectAs record: NationRecord, slot: UInt16) -> [NationRecord] {
         guarded([]) {
             guard let subject = try subject(of: record, slot: slot) else { return [] }

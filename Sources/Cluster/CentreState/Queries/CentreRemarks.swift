@@ -3,6 +3,7 @@ package import Law
 package import Records
 import Roles
 package import Storage
+import Vault
 
 /// A reason to ask before acting on an account entry, with the fact on which it rests.
 package struct StoredRemark: Hashable, Sendable {
@@ -29,11 +30,15 @@ package struct CentreRemarks {
     /// code if the person is blocked, or if the card does not state the fact any more.
     package func grounds(of account: StoredAccount, on day: Day) throws(StorageError) -> [StoredRemark] {
         guard !account.isEnded(on: day), !store.law.shownBeside.isEmpty else { return [] }
-        let found = try store.file.readDerived { try findings(on: account, $0) }
-        guard !found.isEmpty, try store.personalData.blocks(of: account.subject.map { [$0] } ?? []).isEmpty else {
-            return found.map { StoredRemark(code: $0.code) }
+        let (found, doubts) = try store.file.readDerived {
+            (try findings(on: account, $0), try contradictions(of: account, $0) + earlyStart(of: account, on: day))
         }
-        return try store.file.readDerived { connection in
+        guard !found.isEmpty || !doubts.isEmpty,
+            try store.personalData.blocks(of: account.subject.map { [$0] } ?? []).isEmpty
+        else {
+            return (found.map(\.code) + doubts.map(\.code)).sorted().map { StoredRemark(code: $0) }
+        }
+        let remarks: [StoredRemark] = try store.file.readDerived { connection in
             try found.map { code, other in
                 let tests = store.law.catalogue.editions.flatMap(\.nationalTests).filter { $0.code == code }
                 let remark =
@@ -42,6 +47,30 @@ package struct CentreRemarks {
                 return remark ?? StoredRemark(code: code)
             }
         }
+        return (remarks + doubts).sorted { $0.code < $1.code }
+    }
+
+    /// Returns one card for each rule by which cards contradict the record of an entry.
+    private func contradictions(of account: StoredAccount, _ connection: Connection) throws -> [StoredRemark] {
+        let codes = store.law.contradictions.codes
+        guard account.scope.isOfRecord, !codes.isEmpty else { return [] }
+        let token = store.blind.token(AwaitedDomain.record, String(account.scope.key.dropFirst()))
+        return try connection.rows(
+            """
+            SELECT code, day, territory, year, serial, MIN(record.at) FROM awaited
+            CROSS JOIN record ON record.at = awaited.record WHERE awaited.high = ? AND awaited.low = ? GROUP BY code
+            """, Int64(bitPattern: token.high), Int64(bitPattern: token.low)
+        ) { row in
+            StoredRemark(
+                code: row.text(0), day: Day(Int32(row.integer(1))), territory: row.text(2),
+                record: Serial(year: UInt16(row.integer(3)), serial: UInt32(row.integer(4))))
+        }.filter { codes.contains($0.code) }
+    }
+
+    /// Returns the remark on a wanted notice whose first day has not come.
+    private func earlyStart(of account: StoredAccount, on day: Day) -> [StoredRemark] {
+        guard account.isOpenSearch, account.opened > day, store.law.awaitsDates else { return [] }
+        return [StoredRemark(code: "R325", day: account.opened)]
     }
 
     /// Returns one finding for each rule. A finding that names its cause comes first.

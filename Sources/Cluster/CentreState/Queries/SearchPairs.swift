@@ -1,33 +1,49 @@
 import Accounts
 import Law
 import Records
-import Storage
+package import Storage
 import Synchronization
 
 /// Remembers which sought persons are perhaps the same as others. "Perhaps the same" is never stored, and comparing all
-/// searches of the nation takes too long for one answer. So each answer compares some, the longest uncompared first.
+/// searches of the nation takes too long for a request. So a background job compares them.
 final class SearchPairMemory: Sendable {
+    /// What a transaction can have changed about persons.
+    enum Change: Comparable { case nothing, cards, decisions }
+
     fileprivate struct Comparison {
-        /// Number of the call that compared the person last.
-        var round: UInt64
         /// Value of `version` before the comparison.
         var version: UInt64
         var others: [SubjectNumber]
     }
 
-    private let changes = Mutex<(count: UInt64, nextDue: Day?)>((0, nil))
+    fileprivate struct State {
+        /// Counts the transactions that can have changed a comparison.
+        var version: UInt64 = 1
+        /// Version of the last one with a decision.
+        var decided: UInt64 = 0
+        var nextDue: Day?
+        /// Has only persons with an open search.
+        var persons: [SubjectNumber: Comparison] = [:]
+        /// Persons whom the job compares next, and the version at which they were listed.
+        var queue: ArraySlice<SubjectNumber> = []
+        var listed: UInt64 = 0
 
-    /// Number of the transactions that can have changed a comparison.
-    fileprivate var version: UInt64 { changes.withLock { $0.count } }
-
-    /// Called when the store and the index have a transaction. Audited reads change no person, unless their proposal
-    /// has also processed deadlines.
-    func noteTransaction(isOnlyReads: Bool, nextDue: Day?) {
-        changes.withLock { if !isOnlyReads || nextDue != $0.nextDue { $0 = ($0.count + 1, nextDue) } }
+        /// Returns the persons who need a comparison, the longest uncompared first.
+        func stale(among sought: some Sequence<SubjectNumber>) -> [SubjectNumber] {
+            sought.map { (persons[$0]?.version ?? 0, $0) }.filter { $0.0 < version }.sorted { $0 < $1 }.map(\.1)
+        }
     }
 
-    /// Has only persons with an open search.
-    fileprivate let state = Mutex<(round: UInt64, persons: [SubjectNumber: Comparison])>((0, [:]))
+    fileprivate let state = Mutex(State())
+
+    /// Called when the store and the index have a transaction. Any transaction can also process deadlines.
+    func note(_ change: Change, nextDue: Day?) {
+        state.withLock {
+            if change > .nothing || nextDue?.number ?? .max > $0.nextDue?.number ?? .max { $0.version += 1 }
+            $0.nextDue = nextDue
+            if change == .decisions { $0.decided = $0.version }
+        }
+    }
 }
 
 /// Lists the pairs of persons that have no stored question, and still need an official.
@@ -35,8 +51,10 @@ extension CentreSubjects {
     /// Rule whose words explain a pair that is only perhaps the same.
     private static let perhapsCode = "R323"
 
-    /// Numbers of sought persons who are compared for one list, and for one view of the desk.
-    package static let comparedSearches = (list: 2_000, desk: 100)
+    /// Greatest number of remaining comparisons that a request makes itself.
+    private static let comparedAtOnce = 20
+    /// Greatest number of known matches that a request checks again after a decision.
+    private static let checkedAtOnce = 500
 
     /// Returns the first open search of each sought person.
     func searches(_ connection: Connection) throws -> [SubjectNumber: (record: Serial, day: Day)] {
@@ -60,41 +78,67 @@ extension CentreSubjects {
         return found
     }
 
-    /// Returns the pairs in which one person has an open search and is perhaps the other. The result is partial
-    /// if some persons were not compared since the last change.
-    ///
-    /// - Parameter count: number of sought persons who are compared now. Those with a known pair are compared again,
-    ///   too, because an official can have decided.
-    func possiblePairs(
-        of searches: [SubjectNumber: (record: Serial, day: Day)], comparing count: Int
-    ) throws(StorageError) -> (pairs: [Conflict], isPartial: Bool) {
-        guard store.catalogue.level >= 5 else { return ([], false) }
+    /// Compares the next sought persons with others. Returns true if the next one was never compared.
+    @discardableResult
+    package func compareSearches(_ count: Int) throws(StorageError) -> Bool {
+        guard store.catalogue.level >= 5, store.index.lacks == 0 else { return false }
         let memory = store.searchPairs
-        // A comparison with an incomplete index must be repeated.
-        let (version, isIndexed) = (memory.version, store.index.lacks == 0)
-        let (round, known) = memory.state.withLock { state in
-            state.round += 1
-            state.persons = state.persons.filter { searches[$0.key] != nil }
-            return state
+        if let version = memory.state.withLock({ $0.queue.isEmpty && $0.listed < $0.version ? $0.version : nil }) {
+            let searches = try store.file.readDerived { try self.searches($0) }
+            memory.state.withLock { state in
+                state.persons = state.persons.filter { searches[$0.key] != nil }
+                let stale = state.stale(among: searches.keys)
+                // The queue is short, so that a new notice does not wait for a whole round.
+                state.queue = stale.prefix(20 * count)
+                if state.queue.count == stale.count { state.listed = version }
+            }
         }
-        let order = searches.keys.filter { known[$0]?.version != version }
-            .map { (round: known[$0]?.round ?? 0, person: $0) }.sorted { $0 < $1 }.map(\.person)
-        let paired = order.filter { known[$0]?.others.isEmpty == false }
-        var present = known
-        for person in Set(order.prefix(count)).union(paired.prefix(count)) {
-            let compared = SearchPairMemory.Comparison(round: round, version: version, others: try matches(of: person))
-            present[person] = compared
-            if isIndexed { memory.state.withLock { $0.persons[person] = compared } }
+        for _ in 0..<count {
+            guard let person = memory.state.withLock({ $0.queue.popFirst() }) else { break }
+            do throws(StorageError) {
+                try compare(person)
+            } catch {
+                memory.state.withLock { $0.listed = 0 }
+                throw error
+            }
         }
-        let matched = present.filter { !$0.value.others.isEmpty }.sorted { $0.key < $1.key }
-        let pairs = matched.flatMap { person, compared -> [Conflict] in
+        return memory.state.withLock { state in state.queue.first.map { state.persons[$0] == nil } ?? false }
+    }
+
+    private func compare(_ person: SubjectNumber) throws(StorageError) {
+        // A comparison with an incomplete index would have to be repeated.
+        guard store.index.lacks == 0 else { return }
+        let version = store.searchPairs.state.withLock { $0.version }
+        let compared = SearchPairMemory.Comparison(version: version, others: try matches(of: person))
+        store.searchPairs.state.withLock {
+            if $0.persons[person]?.version ?? 0 < version { $0.persons[person] = compared }
+        }
+    }
+
+    /// Returns the pairs in which one person has an open search and is perhaps the other, and the number of sought
+    /// persons who were not compared since the last change.
+    func possiblePairs(
+        of searches: [SubjectNumber: (record: Serial, day: Day)]
+    ) throws(StorageError) -> (pairs: [Conflict], uncompared: Int) {
+        guard store.catalogue.level >= 5 else { return ([], 0) }
+        let before = store.searchPairs.state.withLock { $0 }
+        var urgent = searches.keys.filter { before.persons[$0]?.version != before.version }
+        if urgent.count > Self.comparedAtOnce {
+            urgent = urgent.filter {
+                before.persons[$0].map { !$0.others.isEmpty && $0.version < before.decided } ?? false
+            }
+        }
+        for person in urgent.sorted().prefix(Self.checkedAtOnce) { try compare(person) }
+        let known = store.searchPairs.state.withLock { $0.persons }
+        let matched = known.filter { !$0.value.others.isEmpty && $0.value.version >= before.decided }
+        let pairs = matched.sorted { $0.key < $1.key }.flatMap { person, compared -> [Conflict] in
             guard let search = searches[person] else { return [] }
             return compared.others.map {
                 Conflict(
                     pair: SubjectBonds.Bond(person, $0), code: Self.perhapsCode, record: search.record, day: search.day)
             }
         }
-        return (pairs, order.count > count)
+        return (pairs, searches.keys.count { known[$0]?.version ?? 0 < before.version })
     }
 
     /// Returns the persons whom `perhaps` shows, without decrypting their cards.

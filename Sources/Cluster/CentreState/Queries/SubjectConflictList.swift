@@ -24,27 +24,26 @@ extension CentreSubjects {
     }
 
     /// Returns pairs that wait for a decision; at most `limit`. Those with an open search come first.
-    package func conflicts(limit: Int) throws(StorageError) -> [Conflict] {
-        let (sought, others, _) = try waitingPairs(limit: limit, comparing: Self.comparedSearches.list)
-        return Array((sought + others).prefix(limit))
+    /// The list can lack possible matches of `uncompared` wanted persons.
+    package func conflictList(limit: Int) throws(StorageError) -> (pairs: [Conflict], uncompared: Int) {
+        let (sought, others, uncompared) = try waitingPairs(limit: limit)
+        return (Array((sought + others).prefix(limit)), uncompared)
     }
 
     /// Returns the pairs with an open search, the oldest first, and the other pairs. Each pair comes once.
     ///
-    /// - Parameters:
-    ///   - limit: largest number of contradictions, and of unclear decisions, that are read.
-    ///   - count: number of sought persons who are compared with others now.
-    func waitingPairs(limit: Int, comparing count: Int) throws(StorageError) -> (
-        sought: [Conflict], others: [Conflict], isPartial: Bool
+    /// - Parameter limit: largest number of contradictions, and of unclear decisions, that are read.
+    func waitingPairs(limit: Int) throws(StorageError) -> (
+        sought: [Conflict], others: [Conflict], uncompared: Int
     ) {
         let (searches, unclear) = try store.file.readDerived {
             (try self.searches($0), try unclearPairs(limit: limit, $0))
         }
         var seen: Set<SubjectBonds.Bond> = []
-        let possible = try possiblePairs(of: searches, comparing: count)
+        let possible = try possiblePairs(of: searches)
         let all = try (unclear + questions(limit: limit) + possible.pairs).filter { seen.insert($0.pair).inserted }
         func isSought(_ one: Conflict) -> Bool { searches[one.pair.first] != nil || searches[one.pair.second] != nil }
-        return (all.filter(isSought).sorted { $0.day < $1.day }, all.filter { !isSought($0) }, possible.isPartial)
+        return (all.filter(isSought).sorted { $0.day < $1.day }, all.filter { !isSought($0) }, possible.uncompared)
     }
 
     /// Returns pairs whose cards contradict each other, the oldest first; at most `limit`. Persons with an open search,

@@ -11,6 +11,9 @@ struct AccountWork: CentreDuty {
     /// Nil while an entry can change records.
     var opened: OpenedFollowUps?
 
+    /// Code of the task that derives a record again on the day of its next pending event.
+    static let pendingCode = "pending"
+
     /// Replaces the account events of a record, and derives every scope again that has or had such an event.
     ///
     /// - Parameters:
@@ -126,15 +129,29 @@ struct AccountWork: CentreDuty {
         return subjects
     }
 
+    /// Returns the events that count today, and schedules the record for the day of the next one.
     func events(
+        of record: DescribedRecord, anchor: Int64, number: Serial, subjects: [UInt16: SubjectNumber], isNew: Bool
+    ) throws -> [AccountEvent] {
+        let all = try statedEvents(of: record, anchor: anchor, number: number, subjects: subjects, isNew: isNew)
+        let day = Day(milliseconds: apply.latestMilliseconds)
+        guard law.awaitsDates, let next = all.filter({ $0.isPending(on: day) }).map(\.day).min() else { return all }
+        try DueRows(statements: statements)
+            .insert(Judging.Key(anchor: anchor, code: Self.pendingCode, path: ""), on: next.adding(days: -1))
+        return all.filter { !$0.isPending(on: day) }
+    }
+
+    private func statedEvents(
         of record: DescribedRecord, anchor: Int64, number: Serial, subjects: [UInt16: SubjectNumber], isNew: Bool
     ) throws -> [AccountEvent] {
         guard record.isOpened, !record.claims.isEmpty else { return [] }
         let persons = apply.persons()
         let rows = AccountRows(connection)
         let slots = try rows.slots(of: anchor, subjects, persons, isNew: isNew)
+        let targets = isNew ? [] : try law.contradictions.targets(of: anchor, kind: record.kind.code, connection)
         return try accountEvents(
-            of: record.claims, basis: number, stamp: record.latest, isCancelled: record.isCancelled,
+            of: record.claims.despite(contradicting: targets), basis: number, stamp: record.latest,
+            isCancelled: record.isCancelled,
             slot: { slots[$0] },
             partiesOf: { name in
                 guard let (other, subjects) = try self.record(named: name) else { return [] }

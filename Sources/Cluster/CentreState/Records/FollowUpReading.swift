@@ -54,7 +54,10 @@ struct FollowUpReading {
     private func cards(of kind: String, _ path: String, _ name: String?) throws -> [FollowUpCard] {
         guard let name else { return [] }
         let token = preparer.blind.token(kind + "." + path, name)
-        return try values(token).prefix(CentreLimits.awaitingRecords).compactMap { try card(Int64($0)) }
+        return try values(token).prefix(CentreLimits.awaitingRecords).compactMap { value in
+            let targets = try preparer.law.contradictions.targets(of: Int64(value), kind: kind, reading.connection)
+            return targets.contains(name) ? nil : try card(Int64(value))
+        }
     }
 
     private func card(_ anchor: Int64) throws -> FollowUpCard? { try versions(anchor).last { $0.until == nil } }

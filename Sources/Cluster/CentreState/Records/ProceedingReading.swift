@@ -24,8 +24,8 @@ struct ProceedingReading {
         /// Anchors of the steps by the names of their cards.
         var steps: [String: (anchor: Int64, sender: String)] = [:]
 
-        /// Anchor of the last step; nil before the first.
-        var last: Int64? { state.steps.last.flatMap { steps[$0.name]?.anchor } }
+        /// Anchor of the step that gives its values to the opening card; nil before the first.
+        var last: Int64? { state.decision.flatMap { steps[$0.name]?.anchor } }
     }
 
     /// Returns nil if the record opens no proceeding. A cancelled card keeps its steps.
@@ -37,16 +37,8 @@ struct ProceedingReading {
         var cards: [ProceedingCard] = []
         var basis: StepBasis?
         for kind in proceeding.stepKinds {
-            guard let step = proceeding.steps.first(where: { $0.kind == kind }), let reference = step.reference,
-                let path = opening.edition.kind(kind)?.field(reference)?.path
-            else { continue }
-            let token = preparer.blind.token(kind + "." + path, opening.name)
-            for value in try values(token).prefix(Self.stepLimit) {
-                guard let stored = try reading.record(Int64(value)), stored.kind == kind,
-                    let card = preparer.merge(stored), card.isCase, !card.isCancelled,
-                    // The index also keeps former values.
-                    card.values.text(reference) == opening.name
-                else { continue }
+            let reference = proceeding.steps.first { $0.kind == kind }?.reference
+            for (card, stored) in try self.cards(of: kind, naming: opening, in: reference) {
                 steps[card.name] = (stored.anchor, card.sender)
                 var step = ProceedingCard(card, stored)
                 if step.basis != nil, basis == nil { basis = try self.basis(of: opening, opened, proceeding) }
@@ -54,9 +46,30 @@ struct ProceedingReading {
                 cards.append(step)
             }
         }
-        guard let state = proceeding.state(of: ProceedingCard(opening, opened), after: cards, in: opening.edition)
+        let later = try proceeding.validityCards.flatMap {
+            try self.cards(of: $0.kind, naming: opening, in: $0.reference)
+        }
+        .map { ProceedingCard($0.card, $0.stored) }
+        guard
+            let state = proceeding.state(
+                of: ProceedingCard(opening, opened), after: cards, later: later, in: opening.edition)
         else { return nil }
         return ReadProceeding(state: state, opening: opening, stored: opened, steps: steps)
+    }
+
+    private func cards(
+        of kind: String, naming opening: DescribedRecord, in reference: FieldNumber?
+    ) throws -> [(card: DescribedRecord, stored: CentreReading.Record)] {
+        guard let reference, let path = opening.edition.kind(kind)?.field(reference)?.path else { return [] }
+        let token = preparer.blind.token(kind + "." + path, opening.name)
+        return try values(token).prefix(Self.stepLimit).compactMap { value in
+            guard let stored = try reading.record(Int64(value)), stored.kind == kind,
+                let card = preparer.merge(stored), card.isCase, !card.isCancelled,
+                // The index also keeps former values.
+                card.values.text(reference) == opening.name
+            else { return nil }
+            return (card, stored)
+        }
     }
 
     /// Returns the present versions of an opening card and of the cards that it names.

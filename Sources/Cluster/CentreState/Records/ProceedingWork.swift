@@ -69,8 +69,10 @@ struct ProceedingWork: CentreDuty {
     /// has not arrived.
     func opening(namedBy record: DescribedRecord) throws -> Int64? {
         guard law.steps.contains(record.kind.code),
-            let proceeding = record.edition.proceeding(withStep: record.kind.code),
-            let reference = proceeding.steps.first(where: { $0.kind == record.kind.code })?.reference,
+            let reference = record.edition.validityReference(of: record.kind.code)
+                ?? record.edition.proceeding(withStep: record.kind.code)?.steps.first(where: {
+                    $0.kind == record.kind.code
+                })?.reference,
             let name = record.values.text(reference)
         else { return nil }
         return try apply.known(RecordID(name: name))?.opening.packed

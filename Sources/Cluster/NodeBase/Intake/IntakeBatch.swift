@@ -8,13 +8,16 @@ package struct Refutation: Sendable {
     /// True if the document names the record by a number. Release 4 accepted such a document, so programs and files
     /// only get a warning.
     var isByNumber: Bool
+    /// True if the problem never refuses a document.
+    var isAdvice: Bool
 
-    package init(_ problem: Problem, isByNumber: Bool = false) {
+    package init(_ problem: Problem, isByNumber: Bool = false, isAdvice: Bool = false) {
+        self.isAdvice = isAdvice
         self.problem = problem
         self.isByNumber = isByNumber
     }
 
-    func refuses(isTyped: Bool) -> Bool { problem.code != Edition.legacyReferenceCode && (isTyped || !isByNumber) }
+    func refuses(isTyped: Bool) -> Bool { !isAdvice && (isTyped || !isByNumber) }
 
     var warning: Problem {
         var warning = problem

@@ -38,7 +38,8 @@ extension NationalTest {
         case .found(let search), .missing(let search):
             guard let reference = search.reference else { return [] }
             let single = [reference, search.before?.own, search.among?.own, search.within?.day, search.month]
-            return single.compactMap { $0 } + condition.fields + (search.equal + search.differing).map(\.own)
+            return single.compactMap { $0 } + condition.fields
+                + (search.equal + search.differing + search.unlike.map(\.fields)).map(\.own)
         case .countDiffers, .sumExceeds, .onAccount, .overdue, .whereabouts, .unclear: return []
         }
     }

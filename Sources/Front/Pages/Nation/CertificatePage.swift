@@ -57,7 +57,7 @@ struct CertificatePage: LookPage {
         let paper = try DisclosureAnswer(json: kept.answer)
         let visit = form.visit
         let note: HTML = "<p class=\"note\">\(visit(DisclosurePage.notStored)) SHA-256: \(paper.digest)</p>"
-        return "\(PaperText.sheet(paper.text, kept, visit))\(note)"
+        return "\(LookWords(visit).warnings(of: paper))\(PaperText.sheet(paper.text, kept, visit))\(note)"
     }
 
     private static let meaning = Labels(

@@ -37,7 +37,10 @@ struct ConflictsPage: LookPage {
             if hasSubjects { query["after"] = nil }
             records = try await visit.node.page(.listCandidates, query: query, body: nil)
         }
-        return .members(["subjects": Paging.stored(subjects), "records": Paging.stored(records)])
+        return .members([
+            "subjects": Paging.stored(subjects), "records": Paging.stored(records),
+            "uncompared": .count(subjects.uncompared),
+        ])
     }
 
     func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
@@ -45,11 +48,16 @@ struct ConflictsPage: LookPage {
         let (pairs, similar) = (try ConflictAnswer.list(subjects.json), try CandidateAnswer.list(records.json))
         let visit = form.visit
         let rows = Self.questions(pairs).map { row($0, kept, visit) } + similar.map { row($0, kept, visit) }
-        guard !rows.isEmpty else { return "<div class=\"panel\"><h2>\(visit(Self.none))</h2></div>" }
+        let uncompared = try JSONFields(kept.answer).count("uncompared")
+        let gap: HTML =
+            uncompared == 0 ? .empty : "<p class=\"remark warn\">\(visit(GapWords.uncompared(uncompared)))</p>"
+        guard !rows.isEmpty else {
+            return uncompared > 0 ? gap : "<div class=\"panel\"><h2>\(visit(Self.none))</h2></div>"
+        }
         let table = LookText.table(visit(Self.question), [Self.who, Self.why, Self.since, nil], rows, visit)
         let next =
             Paging.next(subjects.next, kept, visit) + Paging.next(records.next, with: ["list": "records"], kept, visit)
-        return "<div class=\"panel\">\(table)\(next)</div>"
+        return "<div class=\"panel\">\(gap)\(table)\(next)</div>"
     }
 
     /// Groups the pairs that one decision answers. A question about too many persons is asked pair by pair.

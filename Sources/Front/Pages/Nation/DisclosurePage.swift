@@ -56,7 +56,8 @@ struct DisclosurePage: LookPage {
             <p class="remark warn">\(visit(FactWords.perhaps)): \(sheet.perhaps.joined(separator: ", ")). \
             \(visit(Self.withoutOthers))</p>
             """
-        return "\(others, if: !sheet.perhaps.isEmpty)\(PaperText.sheet(sheet.text, kept, visit))\(note)"
+        let warnings = LookWords(visit).warnings(of: sheet)
+        return "\(warnings)\(others, if: !sheet.perhaps.isEmpty)\(PaperText.sheet(sheet.text, kept, visit))\(note)"
     }
 
     private static let meaning = Labels(

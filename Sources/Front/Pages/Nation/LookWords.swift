@@ -125,16 +125,26 @@ struct LookWords {
     /// Returns the territories whose newest data the answer may lack.
     func freshness(_ territories: [FreshnessAnswer]) -> HTML {
         let late = territories.filter(\.isSilent)
-            .sorted { ($0.ageSeconds ?? .max) > ($1.ageSeconds ?? .max) }
         let count = "\(territories.count - late.count) / \(territories.count)"
         let fresh: HTML = "<p>\(visit(Self.fresh)): \(count).</p>"
         guard !late.isEmpty else { return "<div class=\"known\">\(fresh)</div>" }
-        let names = late.map { one in
+        return "<div class=\"known\">\(fresh)<p class=\"warn\">\(visit(Self.late)) \(lastContacts(late))</p></div>"
+    }
+
+    /// Returns what an officer must know before signing a paper about a person.
+    func warnings(of paper: DisclosureAnswer) -> [HTML] {
+        var lines = paper.warnings.map { rule($0.code) }
+        if !paper.silentTerritories.isEmpty {
+            lines.append("\(visit(GapWords.silent)): \(lastContacts(paper.silentTerritories))")
+        }
+        return lines.map { "<p class=\"remark warn\">\($0)</p>" }
+    }
+
+    private func lastContacts(_ territories: [FreshnessAnswer]) -> String {
+        territories.sorted { ($0.ageSeconds ?? .max) > ($1.ageSeconds ?? .max) }.map { one in
             let since = one.ageSeconds.map { visit.moment(visit.now - min(visit.now, $0 * 1000)) } ?? visit(Self.never)
             return "\(territory(one.territory)) (\(one.refused ? visit(ClusterWords.refused) : since))"
-        }
-        let list = names.joined(separator: "; ")
-        return "<div class=\"known\">\(fresh)<p class=\"warn\">\(visit(Self.late)) \(list)</p></div>"
+        }.joined(separator: "; ")
     }
 
     /// Returns a warning while the centre derives the accounts again by new rules.

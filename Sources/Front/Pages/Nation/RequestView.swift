@@ -154,13 +154,28 @@ struct RequestView {
         let link: HTML = "<p><a href=\"\(words.address(number))\">\(name)</a>: \(found.line.stateName)</p>"
         let step = card(next.kind) { kind, view in view.rows(of: .object(Self.byPath(fields, of: kind))) }
         let card = card(opening.kind) { _, view in view.sections(of: opening.fields) }
+        let verdict = try await publishedCard(of: opening)
         let act = words.act(next)
         let (facts, paths) = facts(about: opening.kind)
         let shown = paths.union(["number", "kind", "after", "rests_on", "fields"])
         return """
-            \(panel(titled: act, except: shown, facts + link))\
+            \(panel(titled: act, except: shown, facts + link))\(verdict)\
             <div class="sheet">\(card)</div><div class="sheet"><section><h2>\(act)</h2>\(step)</section></div>
             """
+    }
+
+    /// Returns the card whose person a proceeding would publish; empty for other proceedings.
+    private func publishedCard(of opening: RecordAnswer) async throws(ProblemAnswer) -> HTML {
+        let edition = ProceedingWords(visit).edition(with: opening.kind)
+        guard let field = edition.proceeding(openedBy: opening.kind)?.publication?.reference else { return .empty }
+        let path = edition.kind(opening.kind)?.field(field)?.path
+        guard let number = opening.references.first(where: { $0.field == path })?.number else {
+            throw ActRows.missing("", Self.moved)
+        }
+        let verdict: RecordAnswer = try await visit.node.ask(.showRecord, names: ["number": number], query: reasons)
+        return card(verdict.kind) { kind, view in
+            "<div class=\"sheet\"><h2>\(visit(kind.labels)) \(number)</h2>\(view.sections(of: verdict.fields))</div>"
+        }
     }
 
     /// Returns the facts on which a step rests, and their paths. They are values of the opening card, or of a card that

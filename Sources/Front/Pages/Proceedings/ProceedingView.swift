@@ -65,7 +65,11 @@ struct ProceedingView {
             (Self.opening, LookWords(visit).record(line.provisional)),
             (Self.law, "\(LawPlaces.text(found.law, in: visit.language))"),
         ]
-        let list = lines.map { label, text -> HTML in "<dt>\(visit(label))</dt><dd>\(text)</dd>" }
+        let days: [(Labels, HTML)] = found.validityLines.map { ($0.label, "\($0.text)") }
+        let cards: [(Labels, HTML)] = found.requestedBy.map {
+            (ProceedingAnswer.requestedByLabel, LookWords(visit).record($0))
+        }
+        let list = (lines + days + cards).map { label, text -> HTML in "<dt>\(visit(label))</dt><dd>\(text)</dd>" }
         let acts = ProceedingActs(visit: visit, found: found, card: card).html
         return "<div class=\"panel\"><dl class=\"given\">\(list)</dl>\(acts)</div>"
     }

@@ -50,6 +50,7 @@ extension NationalTest {
     func askedOfOthers(in kinds: [CardKind]) -> [String: Set<FieldNumber>] {
         var asked = askedByProbe(in: kinds)
         if let moves { asked[moves.kind, default: []].formUnion([moves.former, moves.present]) }
+        for link in caseLinks { asked[link.kind, default: []].formUnion([link.former, link.present]) }
         return asked
     }
 
@@ -92,6 +93,7 @@ extension NationalTest {
 extension NationalTest.Search {
     fileprivate func askedOfOthers(in kinds: [CardKind], kind: String) -> Set<FieldNumber> {
         var fields = condition.fields + equal.map(\.other) + differing.map(\.other)
+        if kind == referredKind { fields += unlike.map(\.fields.other) }
         if let key { fields.append(key.other) }
         if let path = referring, let field = kinds.first(where: { $0.code == kind })?.field(path: path) {
             fields.append(field.number)

@@ -6,6 +6,8 @@ package final class NationPlan: Sendable {
     package let absence: [NationalTest]
     /// Reference fields of the kind that these tests check.
     package let references: [FieldNumber]
+    /// All reference fields of the kind.
+    package let namingFields: [FieldNumber]
     /// Key fields of the kind by which tests of other cards wait for a new card, with the domains of their search
     /// terms.
     package let awaitedKeys: [(field: FieldNumber, domain: String)]
@@ -24,6 +26,8 @@ package final class NationPlan: Sendable {
     package let presenceUnlessNamed: [NationalTest]
     /// Tests of presence, about cards of any kind, that cards of this kind can explain.
     package let presenceExplained: [NationalTest]
+    /// Tests that find cards which contradict a card of this kind.
+    package let contradictionsElsewhere: [NationalTest]
     /// Tests about the whereabouts of sought persons, and the ways in which cards of this kind state them.
     package let whereabouts: (tests: [NationalTest], sources: [WhereaboutsSource])
 
@@ -39,6 +43,7 @@ package final class NationPlan: Sendable {
         presence = []
         absence = []
         references = []
+        namingFields = []
         awaitedKeys = []
         isAwaitedByName = false
         absenceElsewhere = []
@@ -47,6 +52,7 @@ package final class NationPlan: Sendable {
         presenceOfEarlier = []
         presenceUnlessNamed = []
         presenceExplained = []
+        contradictionsElsewhere = []
         whereabouts = ([], [])
     }
 
@@ -56,6 +62,7 @@ package final class NationPlan: Sendable {
         references = (absence + presence).compactMap(\.reference).reduce(into: []) { fields, field in
             if !fields.contains(field) { fields.append(field) }
         }
+        namingFields = kind.fields.filter { if case .reference = $0.type { !$0.isSet } else { false } }.map(\.number)
         var keys: [String] = []
         var elsewhere: [NationalTest] = []
         var isReferred = false
@@ -94,6 +101,9 @@ package final class NationPlan: Sendable {
             return search.subject != nil && search.unlessReferred?.kind == kind.code
         }
         presenceExplained = tests.filter { !$0.isOfAbsence && $0.explanations.contains { $0.kind == kind.code } }
+        contradictionsElsewhere = tests.filter {
+            $0.isContradiction && $0.lookedFor(in: kinds).kinds.contains(kind.code)
+        }
         // Such tests all have the same sources.
         let sighted = tests.filter { $0.sighting != nil }
         whereabouts = (sighted, sighted.first?.sighting?.sources.filter { $0.kind == kind.code } ?? [])

@@ -38,6 +38,10 @@ package struct NationalTest: Hashable, Sendable {
         /// Cards of the same case or act that explain what the search finds or misses. If there is one, the test does
         /// not fire.
         package var unlessShared: [Sharing] = []
+        /// The kind that the referenced record must have; nil for any kind that the reference allows.
+        package var referredKind: String?
+        /// Facts that both records can state. The first one that both do state must disagree.
+        package var unlike: [Restatement] = []
     }
 
     /// The cards of a kind that have the same key as the judged record, and for which the condition holds.
@@ -175,6 +179,10 @@ package struct NationalTest: Hashable, Sendable {
     package var isLasting = false
     /// True if answers about accounts show the finding beside the entry that the record opened.
     package var isShownBeside = false
+    /// True if the finding suspends the card's effect on the record that it refers to, and marks that record's entries.
+    package var isContradiction = false
+    /// Cards that connect two numbers of one case; empty if the test compares no case numbers.
+    package var caseLinks: [Moves] = []
     /// The test applies only while an entry is open that this record opened on one of these account types. Empty if
     /// that does not matter.
     package var whileOpenOn: [String] = []
@@ -203,6 +211,11 @@ package struct NationalTest: Hashable, Sendable {
         case .missing(let search), .found(let search): search.reference
         case .countDiffers, .sumExceeds, .onAccount, .overdue, .whereabouts, .unclear: nil
         }
+    }
+
+    /// The facts that the test compares with the referenced record.
+    package var restatements: [Restatement] {
+        if case .found(let search) = probe { search.unlike } else { [] }
     }
 
     /// The cards that explain what the test finds or misses.

@@ -207,6 +207,8 @@ package struct Proceeding: Hashable, Sendable {
     package var overseers: Overseers?
     /// States that no correction undoes, because a permission would return, or a paper file would be lost from sight.
     package var neverReopened: [String] = []
+    /// Nil if the latest day on any card is the last day of the matter.
+    package var validity: ValidityRule?
 
     package func state(_ code: String) -> State? { states.first { $0.code == code } }
 

@@ -27,6 +27,9 @@ package protocol NationView {
     func count(kind: String, keyPath: String, text: String) -> Int
     /// Returns the record that this document opened.
     func record(sender: String, document: String) -> NationRecord?
+
+    /// Returns the values that a record had before each of its corrections.
+    func formerValues(of record: NationRecord) -> [Values]
     /// Returns the records of a kind about the same subject as the party of the given record in this slot.
     func records(kind: String, sameSubjectAs record: NationRecord, slot: UInt16) -> [NationRecord]
     /// Returns all account entries of the subject in this slot, in any order.
@@ -53,6 +56,8 @@ extension NationView {
     ) -> [NationAccount] {
         accounts(type: type, of: record, slot: slot).filter(selection.includes)
     }
+
+    package func formerValues(of record: NationRecord) -> [Values] { [] }
 
     package func scope(of number: String) -> String { "#" + number }
 

@@ -188,7 +188,18 @@ struct NationalJudgement {
         let others = other.values
         guard search.condition.holds(over: others, in: context) else { return false }
         guard agrees(others, search), isInTime(others, search) else { return false }
+        guard search.unlike.isEmpty || contradicts(other, search, in: view) else { return false }
         return !(search.unlessReferred.map { isNamed(other, by: $0, in: view) } ?? false)
+    }
+
+    private func contradicts(_ other: NationRecord, _ search: NationalTest.Search, in view: some NationView) -> Bool {
+        guard other.kind == search.referredKind else { return false }
+        let cases = CaseNumbers(links: test.caseLinks, edition: edition)
+        for fact in search.unlike {
+            let result = fact.disagrees(values, with: other.values) { cases.areOneCase($0, $1, on: record, in: view) }
+            if let result { return result }
+        }
+        return false
     }
 
     private func isNamed(

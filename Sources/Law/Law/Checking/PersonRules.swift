@@ -68,27 +68,14 @@ extension DocumentCheck {
         }
     }
 
-    /// V103: IIN digits disagree with birth date or sex (legal since 2013).
-    /// V106: birth date in the future, or age above 120 on the event date (W above 100).
     private func birth(_ plan: PersonPlan, _ values: Values, event: Day, _ problems: inout [Problem]) {
-        let day = values.day(plan.birthDay)
-        if let iin = values.text(plan.iin) {
-            let isOtherDay = day.map { !Identification.agrees(iin, withBirthDay: $0) } ?? false
-            let stated = plan.sex == 0 ? nil : values.text(plan.sex)
-            let isOtherSex =
-                stated.map { $0 != "U" && (Identification.sex(of: iin).map { $0 != stated } ?? false) } ?? false
-            if isOtherDay || isOtherSex { note("V103", plan, "iin", &problems) }
-        }
-        guard let day else { return }
-        if day > event || day.wholeYears(to: event) > 120 {
-            note("V106", plan, "birth_date", &problems)
-        } else if day.wholeYears(to: event) > 100 {
-            problems.append(edition.problem("V106", path: plan.prefix + "birth_date", severity: .warning))
-        }
+        problems += edition.problems(
+            ofBirth: values.day(plan.birthDay), iin: values.text(plan.iin),
+            sex: plan.sex == 0 ? nil : values.text(plan.sex), on: event, prefix: plan.prefix)
     }
 
     /// V107: name has digits, mixed Latin and Cyrillic letters, or one letter only.
-    private static func isImplausible(name: String) -> Bool {
+    fileprivate static func isImplausible(name: String) -> Bool {
         var letters = 0
         var latin = false
         var cyrillic = false
@@ -115,5 +102,36 @@ extension DocumentCheck {
                 note("V108", plan, "previous_names", &problems)
             }
         }
+    }
+}
+
+extension Edition {
+    /// Applies the rules about a person on a card to a person in a request.
+    ///
+    /// - Parameter names: names by the paths of their fields.
+    package func problems(ofPerson names: [String: String], birth: Day, iin: String, on today: Day) -> [Problem] {
+        problems(ofBirth: birth, iin: iin, sex: nil, on: today, prefix: "")
+            + names.filter { DocumentCheck.isImplausible(name: $0.value) }.keys.sorted().map {
+                problem("V107", path: $0)
+            }
+    }
+
+    /// V103: IIN digits disagree with birth date or sex (legal since 2013).
+    /// V106: birth date in the future, or age above 120 on the event date (W above 100).
+    fileprivate func problems(ofBirth day: Day?, iin: String?, sex: String?, on event: Day, prefix: String) -> [Problem]
+    {
+        var problems: [Problem] = []
+        if let iin {
+            let isOtherDay = day.map { !Identification.agrees(iin, withBirthDay: $0) } ?? false
+            let isOtherSex = sex.map { $0 != "U" && (Identification.sex(of: iin).map { $0 != sex } ?? false) } ?? false
+            if isOtherDay || isOtherSex { problems.append(problem("V103", path: prefix + "iin")) }
+        }
+        guard let day else { return problems }
+        if day > event || day.wholeYears(to: event) > 120 {
+            problems.append(problem("V106", path: prefix + "birth_date"))
+        } else if day.wholeYears(to: event) > 100 {
+            problems.append(problem("V106", path: prefix + "birth_date", severity: .warning))
+        }
+        return problems
     }
 }

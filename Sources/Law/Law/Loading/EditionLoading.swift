@@ -101,7 +101,7 @@ struct EditionLoader {
     private func nationalTests(
         _ resolvers: [String: PathResolver], _ members: [StaticString]
     ) throws(CatalogueDefect) -> [NationalTest] {
-        let loader = NationLoader(resolvers: resolvers)
+        let loader = NationLoader(resolvers: resolvers, level: try statedLevel() ?? 0)
         var tests: [NationalTest] = []
         for rule in try ruleCells() {
             for member in members { tests += try loader.tests(rule, member) }

@@ -1,6 +1,7 @@
 /// Reads the tests of rules of nation scope.
 struct NationLoader {
     let resolvers: [String: PathResolver]
+    let level: Int
 
     /// - Parameter member: `nation`, or `nation_2` in editions that were made before level 4.
     func tests(_ rule: Cell, _ member: StaticString) throws(CatalogueDefect) -> [NationalTest] {
@@ -22,6 +23,10 @@ struct NationLoader {
             test.openKey = try cell.member("while_by").map { cell throws(CatalogueDefect) in try own.field(cell) }
             test.moves = try cell.member("moves").map { cell throws(CatalogueDefect) in try moves(cell) }
             test.meant = try cell.member("meant").map { cell throws(CatalogueDefect) in try meant(cell, own) }
+            test.isContradiction = rule.flag("contradicts")
+            if test.restatements.contains(where: { $0.disagreement == .otherCase }) {
+                for link in try rule.elements("case_links") { test.caseLinks.append(try moves(link)) }
+            }
             tests.append(test)
         }
         return tests
@@ -154,14 +159,18 @@ struct NationLoader {
         }
         search.isOfOtherSender = try find.member("sender")?.text() == "other"
         search.isEarlier = try find.member("when")?.text() == "before"
-        search.equal = try pairs(find.elements("same"), own, other)
-        search.differing = try pairs(find.elements("other"), own, other)
         if let common = find.member("common") { search.common = try own.path(common) }
         if let within = try find.member("within")?.elements() { search.within = try self.within(within, own, find) }
         if let month = find.member("month") { search.month = try own.field(month) }
         // If a reference names the record, `of` gives the record's kind, whose paths the conditions use.
         let referred = try find.member("of").map { cell throws(CatalogueDefect) in try resolver(cell.text(), cell) }
         if let referred, let condition = find.member("if") { search.condition = try referred.condition(condition) }
+        // Below level 7, both paths of these pairs are those of the own kind.
+        let paired = level >= 7 ? referred ?? other : other
+        search.equal = try pairs(find.elements("same"), own, paired)
+        search.differing = try pairs(find.elements("other"), own, paired)
+        search.referredKind = referred?.kind
+        for fact in try find.elements("unlike") { search.unlike.append(try restatement(fact, own, referred)) }
         if let before = find.member("before") { search.before = try pair(before, own, referred ?? other) }
         if let among = try find.member("among")?.elements() {
             guard among.count == 2 else { throw find.defect("two paths are expected: own, other") }
@@ -186,6 +195,19 @@ struct NationLoader {
             search.unlessReferred = referring
         }
         return search
+    }
+
+    private func restatement(
+        _ cell: Cell, _ own: PathResolver, _ referred: PathResolver?
+    ) throws(CatalogueDefect) -> Restatement {
+        guard let referred, level >= 7 else { throw cell.defect("`unlike` needs `ref`, `of` and level 7") }
+        let parts = try cell.elements()
+        guard (2...3).contains(parts.count),
+            let disagreement = Restatement.Disagreement(rawValue: parts.count == 2 ? "differs" : try parts[2].text())
+        else { throw cell.defect("two paths are expected, and perhaps case, before or after") }
+        let fields = NationalTest.Pair(
+            own: try own.field(parts[0]), other: try referred.field(parts[1]), otherPath: try parts[1].text())
+        return Restatement(fields: fields, disagreement: disagreement)
     }
 
     private func within(

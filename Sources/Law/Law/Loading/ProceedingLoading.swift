@@ -35,7 +35,21 @@ struct ProceedingLoader {
                 return try cell.text()
             },
             overseers: try file.member("weekly_to").map { cell throws(CatalogueDefect) in try overseers(cell) },
-            neverReopened: try neverReopened(in: file))
+            neverReopened: try neverReopened(in: file), validity: try validity(in: file, own))
+    }
+
+    private func validity(in file: Cell, _ opening: PathResolver) throws(CatalogueDefect) -> Proceeding.ValidityRule? {
+        guard let cell = file.member("validity") else { return nil }
+        let rule = Proceeding.ValidityRule(
+            granted: try cell.text("granted"), reopened: try cell.text("reopened"),
+            workingDays: Int(try cell.required("workdays").integer()),
+            refusal: try resolver(cell.text("of"), cell).condition(cell.required("refused")),
+            grounds: try grounds(cell, opening))
+        let states = try Self.states(of: file).map(\.code)
+        guard states.contains(rule.granted), states.contains(rule.reopened), (0...250).contains(rule.workingDays) else {
+            throw cell.defect("two states of the proceeding and up to 250 working days are expected")
+        }
+        return rule
     }
 
     private func neverReopened(in file: Cell) throws(CatalogueDefect) -> [String] {

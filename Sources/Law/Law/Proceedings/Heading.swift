@@ -39,20 +39,18 @@ extension ProceedingState {
         of test: Proceeding.Heading.Test, _ cards: [ProceedingCard], _ today: Day, _ edition: Edition
     ) -> Day? {
         switch test {
-        case .state(let code): return code == state.code ? last.accepted : nil
+        case .state(let code): return code == state.code ? (decision ?? opening).accepted : nil
         case .past:
-            let ends = cards.compactMap { card in
-                proceeding.openCards.first { $0.kind == card.kind }?.until.flatMap { card.values.day($0) }
-            }
-            return ends.max().flatMap { $0 < today ? $0.adding(days: 1) : nil }
+            let last = validity.map(\.lastDay) ?? cards.compactMap(proceeding.lastDay).max()
+            return last.flatMap { $0 < today ? $0.adding(days: 1) : nil }
         case .card(let kind, let condition, let undoing, let field):
             func holds(_ condition: Condition, _ card: ProceedingCard) -> Bool {
                 condition.holds(over: card.values, in: ConditionContext(edition: edition, received: card.accepted))
             }
             func day(_ card: ProceedingCard) -> Day { card.values.day(field) ?? card.accepted }
-            // An undoing that is announced for a later day changes nothing yet.
+            // A change that is announced for a later day has no effect yet.
             let latest = cards.filter {
-                $0.kind == kind && (holds(condition, $0) || holds(undoing, $0) && day($0) <= today)
+                $0.kind == kind && (holds(condition, $0) || holds(undoing, $0)) && day($0) <= today
             }
             .max { (day($0), $0.order) < (day($1), $1.order) }
             return latest.flatMap { holds(condition, $0) ? day($0) : nil }

@@ -32,7 +32,8 @@ extension ProceedingState {
         in edition: Edition, broken: Set<String>, isPublished: Bool = false
     ) -> [Proceeding.Ground] {
         let context = ConditionContext(edition: edition, received: opening.accepted)
-        return proceeding.grounds.filter { ground in
+        let possible = isReopened ? proceeding.validity?.grounds ?? [] : proceeding.grounds
+        let found = possible.filter { ground in
             switch ground.test {
             case .condition(let condition): return condition.holds(over: opening.values, in: context)
             case .published(let condition): return isPublished && condition.holds(over: opening.values, in: context)
@@ -44,6 +45,9 @@ extension ProceedingState {
                             && $0.intakeCondition.holds(over: opening.values, in: context)
                     }
             }
+        }
+        return found.reduce(into: []) { all, one in
+            if !all.contains(where: { ($0.list, $0.code) == (one.list, one.code) }) { all.append(one) }
         }
     }
 }

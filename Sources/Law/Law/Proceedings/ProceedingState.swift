@@ -76,6 +76,17 @@ package struct ProceedingState: Hashable, Sendable {
     package fileprivate(set) var until: Day?
     /// Working days before the last day from which the desk reminds.
     package fileprivate(set) var reminder: Int
+    /// Last step that decided on the opening card, and not only on another last day.
+    package fileprivate(set) var decision: ProceedingCard?
+    package fileprivate(set) var validity: Validity?
+
+    /// True if the matter is in force: by a decision, or as a card of a legacy register.
+    fileprivate var isGranted: Bool {
+        state.code == validity?.rule.granted || opening.imported != nil && decision == nil && !state.isClosed
+    }
+
+    /// True if only another last day awaits a decision.
+    package var isReopened: Bool { state.code == validity?.rule.reopened }
 
     package var last: ProceedingCard { steps.last ?? opening }
 
@@ -86,6 +97,8 @@ package struct ProceedingState: Hashable, Sendable {
     /// its term.
     package var isClosed: Bool {
         if state.isClosed { return true }
+        // An officer has refused another last day for a migrated matter.
+        if !steps.isEmpty, decision == nil, until == nil { return true }
         guard let until, let imported = last.imported else { return false }
         return until < imported
     }
@@ -103,6 +116,19 @@ extension CardKind {
     }
 }
 
+extension CardKind {
+    /// Returns the decision that a migrated opening card states, in the fields that otherwise only a step fills.
+    package func confirmedValues(ofMigrated values: Values) -> [FieldValue] {
+        stepFields.filter { $0.requirement == .computed }.flatMap { field in
+            stepFields.filter { $0.requirement != .computed && $0.computed == field.computed }
+                .flatMap { values[$0.number] }.map { FieldValue(field: field.number, value: $0.value) }
+        }
+    }
+
+    /// True if `confirmedValues(ofMigrated:)` can have a result.
+    package var confirmsMigrated: Bool { Set(stepFields.map(\.computed)).count < stepFields.count }
+}
+
 extension Values {
     /// Returns the values with others in place of those of the same fields.
     package func replacing(by others: [FieldValue]) -> Values {
@@ -115,14 +141,17 @@ extension Values {
 extension Proceeding {
     /// Walks from the opening card along the steps that the authors saw. Returns nil if the card opens no proceeding.
     ///
-    /// - Parameter cards: step cards that name the opening card, in any order.
+    /// - Parameters:
+    ///   - cards: step cards that name the opening card, in any order.
+    ///   - later: its `validityCards`, in any order.
     package func state(
-        of opening: ProceedingCard, after cards: [ProceedingCard], in edition: Edition
+        of opening: ProceedingCard, after cards: [ProceedingCard], later: [ProceedingCard] = [], in edition: Edition
     ) -> ProceedingState? {
         guard let step = step(for: opening, in: edition), let code = step.state(of: opening), let state = state(code)
         else { return nil }
         var current = ProceedingState(proceeding: self, state: state, opening: opening, reminder: step.reminder)
         current.until = step.until?.day(over: opening.values, in: context(opening, edition))
+        current.validity = Validity(self, opening: opening, later: later)
         var left = cards.sorted { $0.order < $1.order }
         let outdated = outdated(among: left, in: edition)
         current.idle = left.filter { outdated.contains($0.name) }.map { .init(card: $0, reason: .outdated) }
@@ -130,22 +159,60 @@ extension Proceeding {
         while true {
             let place = current.last.name
             let next = left.filter { ($0.seen ?? opening.name) == place }
-            guard let taken = next.first(where: { follows($0, current.state, edition) }),
+            guard let taken = next.first(where: { follows($0, self.state(of: current, seenBy: $0), edition) }),
                 let step = self.step(for: taken, in: edition),
                 let state = step.state(of: taken).flatMap(self.state)
             else { break }
             for other in next where other.name != taken.name {
-                let isPossible = follows(other, current.state, edition)
+                let isPossible = follows(other, self.state(of: current, seenBy: other), edition)
                 current.idle.append(.init(card: other, reason: isPossible ? .forked : .outOfOrder))
             }
             left.removeAll { ($0.seen ?? opening.name) == place }
             current.steps.append(taken)
-            current.state = state
+            if decidesOnlyValidity(taken, leadingTo: state, &current, edition) { continue }
+            (current.state, current.decision) = (state, taken)
             current.until = step.until?.day(over: taken.values, in: context(taken, edition))
             current.reminder = step.reminder
         }
         current.idle += left.map { .init(card: $0, reason: .outOfOrder) }
+        reopenIfUndecided(&current, edition)
         return current
+    }
+
+    /// Returns the state that a step follows. Its basis tells whether another last day was requested.
+    private func state(of current: ProceedingState, seenBy step: ProceedingCard) -> State {
+        guard let validity = current.validity, current.state.code == validity.rule.granted,
+            validity.day(seenBy: step) != validity.granted
+        else { return current.state }
+        return state(validity.rule.reopened) ?? current.state
+    }
+
+    /// Applies a step to the last day. Returns true if the state stays as it is.
+    private func decidesOnlyValidity(
+        _ step: ProceedingCard, leadingTo state: State, _ current: inout ProceedingState, _ edition: Edition
+    ) -> Bool {
+        guard let rule = validity else { return false }
+        if state.code == rule.granted {
+            current.validity?.grant(by: step)
+            return current.state.code == rule.granted
+        }
+        // Below level 7, every refusal concerned the whole matter.
+        guard step.basis.flatMap(Validity.day(inBasis:)) != nil,
+            rule.refusal.holds(over: step.values, in: context(step, edition))
+        else { return false }
+        current.validity?.refuse(by: step)
+        return current.isGranted
+    }
+
+    private func reopenIfUndecided(_ current: inout ProceedingState, _ edition: Edition) {
+        guard let validity = current.validity, current.isGranted else { return }
+        guard validity.isUndecided else {
+            if !current.steps.isEmpty, current.decision == nil { current.until = nil }
+            return
+        }
+        if current.decision != nil { current.state = state(validity.rule.reopened) ?? current.state }
+        let since = validity.requesting.map(\.accepted).reduce(current.last.accepted, max)
+        current.until = edition.terms.adding(workingDays: validity.rule.workingDays, to: since)
     }
 
     /// Returns the names of the steps that corrections have reopened. A step before one that still holds stays part of

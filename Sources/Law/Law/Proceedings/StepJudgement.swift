@@ -114,7 +114,8 @@ package struct StepJudgement {
     private func passedGround(by values: Values, _ kind: CardKind) -> Problem? {
         guard let field = kind.field(path: Self.explanation), values.first(field.number) == nil,
             // A ground that an officer has set aside once needs no second explanation.
-            !state.steps.contains(where: { $0.kind == kind.code && $0.values.first(field.number) != nil })
+            state.isReopened
+                || !state.steps.contains(where: { $0.kind == kind.code && $0.values.first(field.number) != nil })
         else { return nil }
         let grounds = state.grounds(in: edition, broken: broken, isPublished: isPublished)
         let reasons = kind.fields.filter { one in grounds.contains { $0.list == one.codeList } }

@@ -34,7 +34,7 @@ struct ProceedingProof {
             if let path = proceeding.box, edition.kind(proceeding.opening)?.field(path: path)?.placement != .clear {
                 throw try file.required("box").defect("a sealed field cannot name who gets the letters")
             }
-            for ground in proceeding.grounds {
+            for ground in proceeding.grounds + (proceeding.validity?.grounds ?? []) {
                 guard edition.codeList(ground.list)?.code(ground.code) != nil else {
                     throw file.defect("the list \(ground.list) has no code \(ground.code)")
                 }

@@ -19,6 +19,7 @@ struct ExportWriter {
     private let limit: Int
     private var cursor: ExportCursor
     private var bytes: [UInt8] = []
+    private var restricted: [ExportPage.Restricted] = []
 
     init(_ records: RecordQueries, after: String?, limit: Int) throws(NodeError) {
         let source = CentreExport(records.store)
@@ -50,9 +51,11 @@ struct ExportWriter {
             cursor.totals.arrivedMeanwhile = count - min(count, cursor.documentsAtStart)
             bytes += ExportLine.totals.bytes(cursor.totals.json)
         }
-        return ExportPage(
+        var page = ExportPage(
             lines: String(decoding: bytes, as: UTF8.self), next: section == .totals ? nil : cursor.text,
             totals: cursor.totals)
+        page.restricted = restricted
+        return page
     }
 
     private mutating func writeHeader() {
@@ -103,6 +106,11 @@ struct ExportWriter {
         var isUnreadable = true
         if let record = records.read(stored), let resolved = source.resolve(stored) {
             members += try content(of: record, resolved)
+            let meaning = ExportedMeaning(stored: stored, record: record, source: source, store: records.store)
+            let cases = Set(record.restrictions.filter { $0.state == "blocked" }.map(\.matter)).sorted()
+            if !cases.isEmpty { restricted.append(.init(number: ConfirmedNumber(stored.confirmed).text, cases: cases)) }
+            members += try [.init("caveats", .texts(meaning.caveats())), .init("wanted", meaning.wanted(resolved))]
+            members.append(.init("restriction_cases", .array(cases.map { .count($0) })))
             members += try [.init("subjects", subjects(of: stored, record)), .init("history", history(stored, record))]
             isUnreadable = record.documents.contains(where: \.isUnread)
         }

@@ -22,9 +22,11 @@ extension PersonOperations {
         let cursor = try call.cursor(numbers: 3)?.numbers
         let earlier = Int(UInt32(clamping: cursor?[0] ?? 0))
         let position = try await acts.vouched(.cards)
-        let waiting = try NodeError.translating { () throws(StorageError) in
+        let (waiting, uncompared) = try NodeError.translating {
+            () throws(StorageError) -> ([CentreSubjects.Conflict], Int) in
             let most = earlier + limit + Self.furtherPairs
-            return try areDivided ? store.subjects.divided(limit: most) : store.subjects.conflicts(limit: most)
+            if areDivided { return (try store.subjects.divided(limit: most), 0) }
+            return try store.subjects.conflictList(limit: most)
         }
         // A question about a blocked person would tell who it is. It returns when the block ends.
         let blocked = try NodeError.translated(store.personalData.blockedSubjects())
@@ -46,7 +48,10 @@ extension PersonOperations {
                 question: questions.first(with: conflict.pair.first).map { String($0.number) },
                 facts: facts.map { ComparedFacts($0) })
         }
-        return .page(pairs, next: questions.next.map { ListCursor([Int64(earlier + pairs.count)] + $0) })
+        var page = ListPage(
+            .values(pairs), next: questions.next.map { ListCursor([Int64(earlier + pairs.count)] + $0).text })
+        page.uncompared = UInt64(uncompared)
+        return .value(page)
     }
 
     /// Returns all pairs of some subjects, whether or not they wait for a decision. A single subject is paired with

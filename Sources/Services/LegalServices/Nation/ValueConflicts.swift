@@ -93,13 +93,14 @@ extension RecordQueries {
     var valueConflicts: ValueConflicts { ValueConflicts(queries: self) }
 
     /// Keeps the index of conflicts loaded until the task is cancelled, so that no person query waits for it after a
-    /// start or a failover.
+    /// start or a failover. Also compares wanted persons with others: 50 a second, and faster after a start.
     package func tendConflicts() async {
         let conflicts = valueConflicts
         while !Task.isCancelled {
             // After a failure the records stay unread. The next query then reads them, and reports the error.
             let hasMore = try? store.conflictIndex.load(50, list: conflicts.list, read: conflicts.content)
-            try? await Task.sleep(for: hasMore == true ? .milliseconds(5) : .seconds(1))
+            let hasNew = hasMore == true ? false : try? store.subjects.compareSearches(50)
+            try? await Task.sleep(for: .milliseconds(hasMore == true ? 5 : hasNew == true ? 50 : 1_000))
         }
     }
 }

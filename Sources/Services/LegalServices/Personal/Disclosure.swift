@@ -43,6 +43,7 @@ package struct Disclosure {
         let iin = try SubjectQuery.number(request.iin, isOfEntity: false, field: "iin")
         let (position, term) = try await acts.leaderPosition()
         let refused = try acts.refusedTerritories()
+        let freshness = try persons.overview.freshness()
         let subject = try subject(iin, chosen: request.subject)
         var sheet = try sheet(for: subject, iin: iin, in: language)
         sheet.number = String(position)
@@ -58,7 +59,9 @@ package struct Disclosure {
         try await acts.journal(
             AccessEntry.disclosure, subject?.members ?? [], at: position, terms: Self.terms + iin, caller)
         try acts.requireLead(in: term)
-        return DisclosureAnswer(text: text, digest: digest, perhaps: try others(besides: subject))
+        var answer = DisclosureAnswer(text: text, digest: digest, perhaps: try others(besides: subject))
+        answer.silentTerritories = freshness.filter(\.isSilent)
+        return answer
     }
 
     /// Returns the conflicts of records with this IIN among their candidates. A mark for a secret card would warn a

@@ -36,6 +36,8 @@ package struct ConvictionCertificate {
                 iin: iin, surname: request.surname, name: request.name, birth: birth.text, basis: request.basis,
                 purpose: request.purpose))
         let (persons, acts, law) = (disclosure.persons, disclosure.acts, disclosure.law)
+        let edition = law.catalogue.edition(on: SystemClock.today)
+        let warnings = try Self.warnings(about: request, iin: iin, birth: birth, edition, language)
         let (position, term) = try await acts.leaderPosition()
         let refused = try acts.refusedTerritories()
         let subject = try disclosure.subject(iin, chosen: request.subject)
@@ -51,9 +53,10 @@ package struct ConvictionCertificate {
         if let subject { found.subjects.removeAll { $0.subject != String(subject.number.number) } }
         let named = try await namesakes(byName, caller)
         if let subject { try Self.requireNone(persons.blocks(besides: subject.number)) }
-        let edition = law.catalogue.edition(on: SystemClock.today)
         let inForce = try Self.convictions(of: found, among: named, in: edition)
-        if inForce.isEmpty { try requireCompleteVerdicts(about: found.subjects + named.subjects) }
+        if inForce.allSatisfy(\.isForeignConviction) {
+            try requireCompleteVerdicts(about: found.subjects + named.subjects)
+        }
         let conflicts = inForce.flatMap(\.conflicts) + [found, named].flatMap { Self.conflicts(in: $0, edition) }
         let convictions = try conflicts.notice(in: language) + lines(inForce, edition, language)
 
@@ -75,7 +78,29 @@ package struct ConvictionCertificate {
         try await acts.journal(
             AccessEntry.disclosure, subject?.members ?? [], at: position, terms: "certificate iin \(iin)", caller)
         try acts.requireLead(in: term)
-        return DisclosureAnswer(text: text, digest: digest)
+        var answer = DisclosureAnswer(text: text, digest: digest)
+        (answer.warnings, answer.silentTerritories) = (warnings, found.freshness.filter(\.isSilent))
+        return answer
+    }
+
+    /// Validates the person as on a card. A mistyped name or birth date hides the convictions that have no IIN.
+    private static func warnings(
+        about request: CertificateRequest, iin: String, birth: Day, _ edition: Edition, _ language: Language
+    ) throws(NodeError) -> [DocumentProblemAnswer] {
+        let names = ["surname": request.surname, "name": request.name].filter {
+            $0.value.contains { $0.isLetter || $0.isNumber }
+        }
+        let problems = edition.problems(ofPerson: names, birth: birth, iin: iin, on: SystemClock.today)
+        if problems.contains(where: { $0.path == "birth_date" && $0.severity == .error }) {
+            throw NodeError(
+                .invalid, "The birth date is in the future, or over 120 years ago. No certificate was issued.",
+                remedy: "Enter the birth date as in the identity document.", field: "birth")
+        }
+        return problems.map {
+            DocumentProblemAnswer(
+                code: $0.code, field: $0.path == "birth_date" ? "birth" : $0.path, message: $0.message[language],
+                remedy: $0.remedy[language])
+        }
     }
 
     /// Returns the persons without the IIN who fit the facts of the request. Cards about the person can lack these
@@ -166,15 +191,17 @@ package struct ConvictionCertificate {
         }
         func convictions(_ accounts: [SubjectAnswer.Account]) -> [SubjectAnswer.Account] {
             accounts.filter { account in
-                types.contains { $0.code == account.type && $0.convicted.contains(account.state) }
+                account.isForeignConviction
+                    || types.contains { $0.code == account.type && $0.convicted.contains(account.state) }
             }
         }
         let person = found.subjects.first
         try requireNone(((person.map { [$0] } ?? []) + named.subjects).flatMap(\.blocks))
         let own = convictions(person?.accounts ?? [])
+        let isConvictedHere = !own.allSatisfy(\.isForeignConviction)
         let others = (person?.perhaps.map(\.accounts) ?? []) + named.subjects.map(\.accounts)
         let areTooMany = named.isCut || person?.hasTooManyNamesakes ?? false
-        guard others.allSatisfy({ convictions($0).isEmpty }), !areTooMany || !own.isEmpty else {
+        guard others.allSatisfy({ convictions($0).isEmpty }), !areTooMany || isConvictedHere else {
             throw NodeError(
                 .conflict, "A conviction can be that of this person or of a namesake. Nothing was shown.",
                 remedy: """
@@ -182,7 +209,7 @@ package struct ConvictionCertificate {
                     claim about personal data first.
                     """)
         }
-        guard !own.isEmpty || found.openLoads.isEmpty else {
+        guard isConvictedHere || found.openLoads.isEmpty else {
             throw NodeError(
                 .refused,
                 """
@@ -208,8 +235,12 @@ package struct ConvictionCertificate {
         _ convictions: [SubjectAnswer.Account], _ edition: Edition, _ language: Language
     ) throws(NodeError) -> [String] {
         guard !convictions.isEmpty else { return [Self.none[language]] }
-        var lines = [Self.some[language]]
-        for account in convictions {
+        let (foreign, domestic) = (
+            convictions.filter(\.isForeignConviction), convictions.filter { !$0.isForeignConviction }
+        )
+        var lines = [(domestic.isEmpty ? Self.noneHere : Self.some)[language]]
+        for account in domestic + foreign {
+            if account.number == foreign.first?.number { lines.append(Self.abroad[language]) }
             let states = edition.accountTypes.filter { $0.code == account.type }.flatMap(\.states)
             let state = states.last { $0.code == account.state }?.labels[language] ?? account.state
             let about = try disclosure.persons.about(account, in: language)
@@ -229,8 +260,20 @@ package struct ConvictionCertificate {
         en: "According to the special accounts, this person has a conviction in force:",
         kk: "Арнайы есепке алу деректері бойынша бұл адамның жойылмаған немесе алынбаған соттылығы бар:",
         ru: "По данным специальных учётов у этого лица есть непогашенная или неснятая судимость:")
+    private static let noneHere = Labels(
+        en: "The special accounts hold no conviction of this person by a court of Kazakhstan that is in force.",
+        kk: "Арнайы есепке алуда бұл адамның Қазақстан сотының үкімі бойынша өтелмеген соттылығы туралы дерек жоқ.",
+        ru: "В специальных учётах нет действующей судимости этого лица по приговору суда Казахстана.")
+    private static let abroad = Labels(
+        en: "They hold a foreign conviction. The law of that state decides whether it is still in force:",
+        kk: "Шет мемлекетте сотталғаны туралы дерек бар. Оның күші сол мемлекеттің заңымен айқындалады:",
+        ru: "Имеются сведения об осуждении за рубежом. Действует ли эта судимость, определяет закон того государства:")
     private static let scope = Labels(
         en: "The certificate covers what the centre had received by this time. It does not cover open investigations.",
         kk: "Анықтама осы уақытқа дейін орталыққа түскен мәліметтерді қамтиды. Аяқталмаған тергеулер оған кірмейді.",
         ru: "Справка охватывает сведения, поступившие в центр к этому времени, кроме незавершённых расследований.")
+}
+
+extension SubjectAnswer.Account {
+    fileprivate var isForeignConviction: Bool { type == "6-2" && ["CONV", "SERV", "SERVED"].contains(state) }
 }

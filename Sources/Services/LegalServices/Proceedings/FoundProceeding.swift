@@ -19,12 +19,19 @@ package struct FoundProceeding {
     var basis: StepBasis
     /// Day of the latest document of these cards.
     var changedOn: Day
+    /// Later cards that request the present last day of the matter.
+    var requesting: [ReadRecord] = []
+
+    /// Codes of the findings about the cards that await a decision.
+    var brokenRules: Set<String> { Set((state.isReopened ? requesting : [opening]).flatMap(\.findings).map(\.code)) }
 
     /// Returns the digest that a new step stores; nil if no correction reopens the step.
     func basis(for step: Values, kind: CardKind, by judgement: StepJudgement) -> String? {
         guard let rule = judgement.reopenableStep(of: step, kind: kind) else { return nil }
         let namesOthers = !state.proceeding.namingFields(for: rule, in: edition).isEmpty
-        return (namesOthers ? basis : StepBasis(opening: opening.version)).text
+        var stored = namesOthers ? basis : StepBasis(opening: opening.version)
+        stored.requestedDay = basis.requestedDay
+        return stored.text
     }
 
     /// Newest step that a correction has reopened.
@@ -84,7 +91,7 @@ package struct FoundProceeding {
 
     func judgement(of role: String?, at node: StepJudgement.Node, today: Day) -> StepJudgement {
         StepJudgement(
-            state: state, edition: edition, role: role, node: node, broken: Set(opening.findings.map(\.code)),
+            state: state, edition: edition, role: role, node: node, broken: brokenRules,
             isPublished: published != nil, today: today)
     }
 }
@@ -167,10 +174,16 @@ extension ProceedingStore {
                 cards.append(step)
             }
         }
-        guard let state = proceeding.state(of: card, after: cards, in: edition) else { return nil }
+        let later = try self.cards(proceeding.validityCards, about: opening, card.name, steps: steps)
+        guard let state = proceeding.state(of: card, after: cards, later: later.map(\.card), in: edition) else {
+            return nil
+        }
+        basis.requestedDay = state.validity?.requested
+        let requesting = Set(state.validity?.requesting.map(\.name) ?? [])
         return FoundProceeding(
             state: state, edition: edition, opening: opening, steps: steps,
-            published: proceeding.site.flatMap { address(of: opening, at: $0) }, basis: basis, changedOn: changedOn)
+            published: proceeding.site.flatMap { address(of: opening, at: $0) }, basis: basis, changedOn: changedOn,
+            requesting: later.filter { requesting.contains($0.card.name) }.map(\.record))
     }
 
     /// Returns the address of the figures that a card asks for; nil unless the public site has these very figures.
@@ -186,7 +199,7 @@ extension ProceedingStore {
     /// values.
     package func lastStep(of opening: ReadRecord) throws(NodeError) -> ReadRecord? {
         guard !opening.kind.stepFields.isEmpty, let found = try proceeding(openedBy: opening) else { return nil }
-        return found.steps[found.state.last.name]
+        return found.state.decision.flatMap { found.steps[$0.name] }
     }
 
     /// Returns the opening cards of a kind that have this text in the key field at `path`, except those on which nobody
@@ -277,7 +290,7 @@ extension FoundProceeding {
     ///
     /// - Parameter seen: digest of the cards that the officer saw; nil if the request has none.
     func requireUnchanged(since seen: String?) throws(NodeError) {
-        guard let seen, basis.differs(from: seen) else { return }
+        guard let seen, basis.differs(from: seen) || Validity.day(inBasis: seen) != basis.requestedDay else { return }
         throw NodeError(
             .conflict, "A card of the proceeding was corrected meanwhile. Nothing was registered.",
             remedy: "Read the cards again, and take the step again if it is still right.", field: "rests_on")

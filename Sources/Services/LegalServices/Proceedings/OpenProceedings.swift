@@ -233,6 +233,7 @@ extension Catalogue {
     package func isInProceeding(_ document: DocumentEntry) -> Bool {
         let edition = edition(on: document.edition)
         return edition.opensProceeding(document.kind) || edition.isStep(document.kind)
+            || edition.validityReference(of: document.kind) != nil
             || document.act == .correct && !edition.fieldsResting(on: document.kind).isEmpty
     }
 }

@@ -44,12 +44,17 @@ package struct ProceedingRendering {
         var steps = state.steps.map { taken($0, "counted", found) }
         steps += state.idle.map { taken($0.card, Self.word(for: $0.reason), found) }
         let grounds = state.grounds(
-            in: found.edition, broken: Set(found.opening.findings.map(\.code)), isPublished: found.published != nil)
+            in: found.edition, broken: found.brokenRules, isPublished: found.published != nil)
         var answer = ProceedingAnswer(
             line: line(found), law: state.proceeding.law, isClosed: state.isClosed, steps: steps,
-            grounds: state.steps.isEmpty ? grounds.map { ground($0, found) } : [],
+            grounds: state.steps.isEmpty || state.isReopened ? grounds.map { ground($0, found) } : [],
             next: state.nextSteps(in: found.edition).map { next($0, found.edition) })
         if found.edition.level >= 5 { answer.restsOn = found.basis.text }
+        if let validity = state.validity, !found.requesting.isEmpty || state.isReopened {
+            answer.lastDay = validity.lastDay?.text
+            answer.requestedDay = state.isClosed ? nil : validity.requested?.text
+            answer.requestedBy = state.isClosed ? [] : found.requesting.map(\.number)
+        }
         return answer
     }
 

@@ -2,6 +2,7 @@ package import Contract
 package import Law
 package import NodeBase
 import Records
+import StoreBase
 
 /// Facts that everybody may read under the exact number of a proceeding. The catalogue names the fields, and none of
 /// them is sealed.
@@ -21,7 +22,7 @@ extension ProceedingStore {
             cards: cards.map {
                 ProceedingCheckAnswer.Card(
                     name: $0.record.kind.labels[language], day: $0.card.accepted.text,
-                    facts: $0.record.publishedFacts($0.rule.shown, in: language))
+                    facts: $0.record.publishedFacts($0.shown(under: state.validity), in: language))
             })
         answer.heading = heading(of: found, among: cards, on: today, in: language)
         answer.takesBin = state.proceeding.openCards.contains { $0.confirmed != nil }
@@ -43,12 +44,8 @@ extension ProceedingStore {
     private func heading(
         of found: FoundProceeding, among cards: [PublicCard], on today: Day, in language: Language
     ) -> HeadingAnswer? {
-        // A supervisor has reconciled a closed load with its source. A correction can turn its card into another act.
         let isMigrated =
-            found.state.opening.imported != nil
-            && found.opening.documents.allSatisfy {
-                $0.entry.act.opens && senderRegister.sender($0.entry.sender)?.closedLoad != nil
-            }
+            found.state.opening.imported != nil && senderRegister.isMigrated(found.opening.documents.map(\.entry))
         let first = found.state.heading(among: cards.map(\.card), on: today, in: found.edition, isMigrated: isMigrated)
         return first.map { heading, since in
             HeadingAnswer(
@@ -59,34 +56,43 @@ extension ProceedingStore {
     /// Returns the cards of the matter that count, kind by kind.
     private func openCards(of found: FoundProceeding) throws(NodeError) -> [PublicCard] {
         let state = found.state
+        return try cards(state.proceeding.openCards, about: found.opening, state.opening.name, steps: found.steps)
+            .filter { open in
+                !state.idle.contains { $0.reason == .outdated && $0.card.name == open.card.name }
+            }
+    }
+
+    /// Returns the valid cards that name an opening card, kind by kind.
+    func cards(
+        _ rules: [Proceeding.OpenCard], about opening: ReadRecord, _ name: String, steps: [String: ReadRecord]
+    ) throws(NodeError) -> [PublicCard] {
+        guard !rules.isEmpty else { return [] }
         // A territory's index has references as they were written.
-        var spellings = [state.opening.name] + ([found.opening] + found.steps.values).flatMap(\.numbers)
+        var spellings = [name] + ([opening] + steps.values).flatMap(\.numbers)
         var cards: [PublicCard] = []
-        for rule in state.proceeding.openCards {
-            let records = try records(of: rule, naming: spellings, in: found)
+        for rule in rules {
+            let records = try records(of: rule, naming: spellings, opening)
             if rule.reference != nil { spellings += records.flatMap(\.numbers) }
-            cards += records.compactMap { record -> PublicCard? in
-                guard let card = ProceedingCard(named(record), senderRegister),
-                    !state.idle.contains(where: { $0.reason == .outdated && $0.card.name == card.name })
-                else { return nil }
-                return PublicCard(rule: rule, record: record, card: card)
+            cards += records.compactMap { record in
+                ProceedingCard(named(record), senderRegister).map { PublicCard(rule: rule, record: record, card: $0) }
             }.sorted { $0.card.order < $1.card.order }
         }
         return cards
     }
 
+    /// - Parameter spellings: the name of the opening card, followed by the numbers that mean it.
     private func records(
-        of rule: Proceeding.OpenCard, naming spellings: [String], in found: FoundProceeding
+        of rule: Proceeding.OpenCard, naming spellings: [String], _ opening: ReadRecord
     ) throws(NodeError) -> [ReadRecord] {
-        guard let reference = rule.reference else { return [found.opening] }
-        guard let path = found.edition.kind(rule.kind)?.field(reference)?.path else { return [] }
+        guard let reference = rule.reference else { return [opening] }
+        guard let path = opening.edition.kind(rule.kind)?.field(reference)?.path else { return [] }
         var naming: [ReadRecord] = []
         var seen: Set<LogAddress> = []
         for text in spellings.prefix(PublicCard.spellingsMost) {
             for record in try records(kind: rule.kind, path: path, text: text)
             where seen.insert(record.documents[0].at).inserted {
                 // The index also keeps former values.
-                if try name(in: reference, of: record) == found.state.opening.name { naming.append(record) }
+                if try name(in: reference, of: record) == spellings[0] { naming.append(record) }
             }
         }
         return naming
@@ -94,10 +100,18 @@ extension ProceedingStore {
 }
 
 /// Card of a proceeding with the rule that makes some of its fields public.
-private struct PublicCard {
+struct PublicCard {
     var rule: Proceeding.OpenCard
     var record: ReadRecord
     var card: ProceedingCard
+
+    /// Returns the public fields, without a last day that no officer has granted.
+    func shown(under validity: Validity?) -> [FieldPath] {
+        guard let last = validity?.lastDay, let day = rule.until.flatMap(card.values.day), day > last else {
+            return rule.shown
+        }
+        return rule.shown.filter { $0.field != rule.until }
+    }
 
     /// Greatest number of names and numbers under which the cards of one matter are searched.
     static let spellingsMost = 100

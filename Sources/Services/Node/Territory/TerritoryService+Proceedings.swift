@@ -173,7 +173,7 @@ extension TerritoryService: OpenProceedings.Cards {
     func standing(of record: LogAddress) throws(NodeError) -> OpenProceedings.Standing? {
         guard let card = try read(opening: record) else { return nil }
         var standing = OpenProceedings.Standing(opening: record)
-        if let found = try proceeding(of: card) {
+        if let found = try proceeding(concerning: card) {
             let opening = found.opening.documents[0].at
             let place = ProceedingCursor(until: found.state.until, opening: opening)
             let line = OpenProceedings.Line(place: place, code: found.state.proceeding.code)
@@ -187,6 +187,10 @@ extension TerritoryService: OpenProceedings.Cards {
         let first = card.documents[0]
         let names = [first.entry.sender + "/" + first.entry.document] + card.numbers
         var found: [LogAddress] = []
+        // A corrected card can have reopened another proceeding before.
+        for version in card.versions where card.edition.validityReference(of: card.kind.code) != nil {
+            if let former = try proceeding(concerning: version) { found.append(former.opening.documents[0].at) }
+        }
         for (kind, path) in card.edition.fieldsResting(on: card.kind.code) {
             for name in names { found += try openings(kind: kind, path: path, text: name) }
         }

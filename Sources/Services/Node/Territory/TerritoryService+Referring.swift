@@ -40,10 +40,13 @@ extension TerritoryService {
             var found: [Refutation] = []
             for (reference, identity) in references {
                 let isByNumber = PrintedNumbers.isNumber(reference.text)
+                func refutation(_ problem: Problem) -> Refutation {
+                    let isAdvice = tests(of: document, reference).contains { $0.code == problem.code && $0.isAdvice }
+                    return Refutation(problem, isByNumber: isByNumber, isAdvice: isAdvice)
+                }
                 if let record = unstored(identity) {
-                    found += refutations(of: document, reference, by: record.isCancelled ? nil : record.card).map {
-                        Refutation($0, isByNumber: isByNumber)
-                    }
+                    found += try refutations(of: document, reference, by: record.isCancelled ? nil : record.card).map(
+                        refutation)
                     continue
                 }
                 guard var held = known[identity] else {
@@ -56,9 +59,7 @@ extension TerritoryService {
                     // The number selects one of several records with this id.
                     (held.at, held.kind) = (card.at, card.entry.kind)
                 }
-                found += try refutations(of: document, reference, by: held).map {
-                    Refutation($0, isByNumber: isByNumber)
-                }
+                found += try refutations(of: document, reference, by: held).map(refutation)
             }
             problems.append(found)
         }
@@ -85,7 +86,7 @@ extension TerritoryService {
         var problem = document.edition.problem(Edition.legacyReferenceCode, path: path)
         let (message, list) = (problem.message, ": " + fitting.joined(separator: ", "))
         problem.message = Labels(en: message.en + list, kk: message.kk + list, ru: message.ru + list)
-        return [Refutation(problem)]
+        return [Refutation(problem, isAdvice: true)]
     }
 
     /// Returns the references of a document with the ids of the records that they mean.
@@ -104,7 +105,7 @@ extension TerritoryService {
         of document: CheckedDocument, _ reference: CheckedDocument.Reference, by held: KnownDocument
     ) throws(NodeError) -> [Problem] {
         guard reference.kinds.isEmpty || reference.kinds.contains(held.kind) else {
-            return refutations(of: document, reference, by: nil)
+            return try refutations(of: document, reference, by: nil)
         }
         if tests(of: document, reference).isEmpty,
             try !NodeError.translated(node.store.isCancelled(opening: held.opening))
@@ -112,12 +113,7 @@ extension TerritoryService {
             return []
         }
         guard let record = try records(linkedTo: held.opening).containing(held.at) else { return [] }
-        let merged = record.merged
-        let opening = record.documents.first { $0.entry.act == .register } ?? record.documents[0]
-        let card = NationRecord(
-            kind: held.kind, sender: opening.entry.sender, document: opening.entry.document,
-            acceptedMilliseconds: opening.stamp.milliseconds, values: Values(merged.shownValues))
-        return refutations(of: document, reference, by: merged.isCancelled ? nil : card)
+        return try refutations(of: document, reference, by: NationRecord(held: record))
     }
 
     /// Returns the tests that read the named card. A card that fails the condition of a search counts as missing.
@@ -130,19 +126,38 @@ extension TerritoryService {
     /// - Parameter card: the named card; nil if it does not count.
     private func refutations(
         of document: CheckedDocument, _ reference: CheckedDocument.Reference, by card: NationRecord?
-    ) -> [Problem] {
+    ) throws(NodeError) -> [Problem] {
         guard let card, reference.kinds.isEmpty || reference.kinds.contains(card.kind) else {
             return document.edition.nationPlan(of: document.kind.code).absence
                 .filter { $0.reference == reference.field }.map { problem($0, of: document) }
         }
-        let view = HeldRecord(held: card)
-        let own = NationRecord(
-            kind: document.kind.code, sender: document.sender, document: document.document,
-            acceptedMilliseconds: now(), values: document.valuesByField)
-        return tests(of: document, reference).filter { $0.severity == .error }.compactMap { test in
-            NationalRules.finding(
+        let view = ShardView(referenced: try withNames(card, document.edition), cards: self)
+        let own = try withNames(
+            NationRecord(
+                kind: document.kind.code, sender: document.sender, document: document.document,
+                acceptedMilliseconds: now(), values: document.valuesByField), document.edition)
+        var problems: [Problem] = []
+        for test in tests(of: document, reference) where test.severity == .error || test.isAdvice {
+            let finding = NationalRules.finding(
                 of: test, about: own, in: view, edition: document.edition, today: Day(milliseconds: now()))
-        }.map { document.edition.problem($0.code, path: $0.path) }
+            guard finding != nil, !problems.contains(problem(test, of: document)) else { continue }
+            problems.append(problem(test, of: document))
+        }
+        if let failure = view.failure { throw failure }
+        return problems
+    }
+
+    /// Replaces the numbers in reference fields by names, as the centre does.
+    private func withNames(_ card: NationRecord, _ edition: Edition) throws(NodeError) -> NationRecord {
+        var card = card
+        for number in edition.nationPlan(of: card.kind).namingFields {
+            guard let text = card.values.text(number), PrintedNumbers.isNumber(text),
+                let field = edition.kind(card.kind)?.field(number)
+            else { continue }
+            let name = try name(meantBy: text, in: field)
+            card.values = card.values.replacing(by: [FieldValue(field: number, value: .text(name))])
+        }
+        return card
     }
 
     private func problem(_ test: NationalTest, of document: CheckedDocument) -> Problem {
@@ -151,19 +166,11 @@ extension TerritoryService {
 }
 
 extension NationalTest {
+    /// True if the sender only gets a warning. The node can lack the cards that explain a difference.
+    fileprivate var isAdvice: Bool { isContradiction && severity == .warning }
+
     /// True if the test searches for a card that fulfils a condition.
     fileprivate var isConditional: Bool {
         if case .missing(let search) = probe { search.condition != .always } else { false }
     }
-}
-
-/// View of the nation that contains only the record that a document names.
-private struct HeldRecord: NationView {
-    let held: NationRecord
-
-    func record(sender: String, document: String) -> NationRecord? { held }
-    func records(kind: String, keyPath: String, text: String) -> [NationRecord] { [] }
-    func count(kind: String, keyPath: String, text: String) -> Int { 0 }
-    func records(kind: String, sameSubjectAs record: NationRecord, slot: UInt16) -> [NationRecord] { [] }
-    func accounts(type: String, of record: NationRecord, slot: UInt16) -> [NationAccount] { [] }
 }
