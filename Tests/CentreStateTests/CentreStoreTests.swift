@@ -113,6 +113,7 @@ struct CentreStoreTests {
     }
 
     @Test func aSearchEndsOnItsAccountInAnyOrderOfArrival() throws {
+        fixture.leaderMilliseconds += 2 * 86_400_000
         for isEarly in [false, true] {
             let name = isEarly ? "early" : "late"
             if isEarly { shymkent.registerDetained("E-\(name)", of: "MVD/W-\(name)") }

@@ -8,8 +8,8 @@ import Wire
 
 /// A card that contradicts the record that it refers to clears nobody.
 struct ContradictionTests {
-    private static let first = StatedPerson("", birth: "1980-01-01", paper: "N1234501")
-    private static let second = StatedPerson("", birth: "1991-05-17", paper: "N7654302")
+    private static let first = StatedPerson("Ахметов Ержан", birth: "1980-01-01", paper: "N1234501")
+    private static let second = StatedPerson("Ким Олег", birth: "1991-05-17", paper: "N7654302")
     private static let marked = "WANTED R324 2026-03-03"
 
     private static func end(_ more: [String: String]) -> StoryCard {
@@ -79,6 +79,21 @@ struct ContradictionTests {
         #expect(try centre.says("14", of: "D1") == "OWES R324 2026-03-03" && centre.says("14", of: "A2") == "OWES")
         try centre.correct("D2", "enforcement_no", to: "7")
         #expect(try centre.says("14", of: "D1") == "PAID" && centre.says("14", of: "A2") == "PAID")
+    }
+
+    @Test func aRestorationThatNamesTwoPersonsRestoresNeither() throws {
+        let limited = ["capacity": "LIMITED", "court.act_date": "2025-03-03", "court.in_force": "2025-03-03"]
+        let restored = [
+            "capacity": "RESTORED", "start_ref": "MVD/A", "court.act_date": "2025-09-01",
+            "court.in_force": "2025-09-01",
+        ]
+        let centre = try StoryCentre(
+            .asWritten,
+            [
+                StoryCard("CV-1", "A", Self.first, limited), StoryCard("CV-1", "B", Self.second, limited),
+                StoryCard("CV-1", "R", Self.second, restored),
+            ])
+        #expect(try centre.says("7", of: "A") == "LIMITED R324 2026-03-03" && centre.says("7", of: "B") == "LIMITED")
     }
 
     @Test func storedCardsGetTheFindingAtTheUpgrade() throws {

@@ -8,7 +8,7 @@ import Wire
 
 /// A date counts when it has arrived. The fixture's day is 2026-03-03.
 struct PendingDateTests {
-    private static let person = StatedPerson("", birth: "1980-01-01", paper: "N1234501")
+    private static let person = StatedPerson("Ахметов Ержан", birth: "1985-07-07", iin: "850707100017")
 
     private func states(_ type: String, _ centre: StoryCentre) throws -> [String] {
         #expect(try centre.fixture.store.check.accounts().holds)
@@ -30,8 +30,8 @@ struct PendingDateTests {
         for expected in [
             "SUSP WANTED", "SUSP WANTED", "CONV DETAINED PENALTY INCAP ORDER", "CONV DETAINED PENALTY INCAP ANNULLED",
         ] {
-            #expect(
-                try ["1", "3", "6", "7", "11-1"].flatMap { try states($0, centre) }.joined(separator: " ") == expected)
+            let found = try ["1", "3", "6", "7", "11-1"].flatMap { try states($0, centre) }.joined(separator: " ")
+            #expect(found == expected)
             try centre.pass(days: 1)
         }
     }

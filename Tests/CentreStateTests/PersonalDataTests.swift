@@ -27,10 +27,11 @@ import Wire
 
         init(_ fixture: CentreFixture) throws {
             figures = []
-            for form in fixture.catalogue.newest.forms where !form.indicators.isEmpty {
+            let edition = fixture.store.catalogue.newest
+            for form in edition.forms where !form.indicators.isEmpty {
                 for month in ["2026-01", "2026-02", "2026-03"] {
                     guard let period = ReportPeriod(month) else { continue }
-                    let counting = try FormCounting(form: form, edition: fixture.catalogue.newest, period: period)
+                    let counting = try FormCounting(form: form, edition: edition, period: period)
                     for (place, rows) in try fixture.store.count(counting.plans).answers.enumerated() {
                         figures += rows.map { "\(form.key) \(month) \(place) \($0.groups) \($0.value)" }.sorted()
                     }

@@ -25,7 +25,7 @@ struct PrintedNumberTests {
         territory.register(
             "WN-1", "W1",
             [
-                ("wanted_ground", .text("INQ")), ("started", .day(Day(20_515))), ("person.iin", .text("850707100017")),
+                ("wanted_ground", .text("INQ")), ("started", .day(Day(20_485))), ("person.iin", .text("850707100017")),
                 ("person.surname", .text("Абенов")), ("person.name", .text("Асан")),
             ])
     }
@@ -33,7 +33,7 @@ struct PrintedNumberTests {
     private func end(_ territory: TestTerritory, _ reference: String) throws {
         territory.register(
             "WN-2", "E1",
-            [("start_ref", .text(reference)), ("outcome", .text("DETAINED")), ("date", .day(Day(20_517)))])
+            [("start_ref", .text(reference)), ("outcome", .text("DETAINED")), ("date", .day(Day(20_487)))])
         try fixture.send(territory)
     }
 
@@ -73,7 +73,7 @@ struct PrintedNumberTests {
     /// The body that got the money knows the entry or the card of the unpaid fine, and not the decision.
     @Test(arguments: [false, true])
     func aFineIsPaidUnderTheNumberOfItsDebt(isNumberOfLateCard: Bool) throws {
-        let day = Day(20_515)
+        let day = Day(20_485)
         func fine(_ territory: TestTerritory, _ document: String, _ reference: String, _ state: String) -> String {
             territory.register(
                 "AD-2", document,
@@ -101,7 +101,7 @@ struct PrintedNumberTests {
     /// too.
     @Test(arguments: [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]])
     func aNumberLeadsThroughACardThatStatesANumberInAnyOrderOfArrival(order: [Int]) throws {
-        let (day, third) = (Day(20_515), try fixture.seat("KZ-39"))
+        let (day, third) = (Day(20_485), try fixture.seat("KZ-39"))
         var number = astana.register(
             "AD-1", "A1",
             [("outcome", .text("FINE")), ("in_force", .day(day)), ("person.iin", .text("850707100017"))])
@@ -139,13 +139,13 @@ struct PrintedNumberTests {
         let person: [(String, Value)] = [("person.iin", .text("850707100017"))]
         astana.register(
             "CR-2", "S1",
-            [("case_no", .text("26 7100 0310 00417")), ("status", .text("SUSP")), ("doc_date", .day(Day(20_515)))]
+            [("case_no", .text("26 7100 0310 00417")), ("status", .text("SUSP")), ("doc_date", .day(Day(20_485)))]
                 + person)
         almaty.register(
             "CT-1", "C1",
             [
                 ("case_no", .text("26-7100-0310-00417")), ("outcome", .text("ACQ")),
-                ("court.act_date", .day(Day(20_540))),
+                ("court.act_date", .day(Day(20_510))),
             ] + person)
         try fixture.send(astana)
         try fixture.send(almaty)

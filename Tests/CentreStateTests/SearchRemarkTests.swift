@@ -12,7 +12,7 @@ struct SearchRemarkTests {
     private let fixture: CentreFixture
     private let almaty: TestTerritory
 
-    private static let day = Day(year: 2026, month: 3, day: 2)
+    private static let day = Day(year: 2025, month: 3, day: 3)
     private static let suspect = person(iin: "850707100017", "Әбенова", "Әсел")
 
     init() throws {

@@ -29,7 +29,7 @@ import Wire
     @discardableResult
     private func search(_ territory: TestTerritory, _ surname: String) throws -> String {
         let number = territory.register(
-            "WN-1", "1", [("wanted_ground", .text("INQ")), ("started", .day(Day(20_515)))] + person(surname, "Асел"))
+            "WN-1", "1", [("wanted_ground", .text("INQ")), ("started", .day(Day(20_512)))] + person(surname, "Асел"))
         try fixture.send(territory)
         return number
     }
@@ -38,7 +38,7 @@ import Wire
     private func end(_ territory: TestTerritory, _ document: String = "E1") throws {
         territory.register(
             "WN-2", document,
-            [("start_ref", .text("MVD/1")), ("outcome", .text("DETAINED")), ("date", .day(Day(20_517)))])
+            [("start_ref", .text("MVD/1")), ("outcome", .text("DETAINED")), ("date", .day(Day(20_514)))])
         try fixture.send(territory)
     }
 

@@ -31,7 +31,7 @@ import Wire
     ) throws {
         almaty.register(
             "CR-2", document,
-            [("case_no", .text(caseNumber)), ("status", .text("SUSP")), ("doc_date", .day(Day(20_515)))]
+            [("case_no", .text(caseNumber)), ("status", .text("SUSP")), ("doc_date", .day(Day(20_420)))]
                 + personWithFather(iin: iin, surname, name, birth: birth))
         try fixture.send(almaty)
     }
@@ -42,7 +42,7 @@ import Wire
         try suspect("P1", iin: "850707100017", "Абенова")
         almaty.register(
             "CT-1", "C1",
-            [("case_no", .text("75-1")), ("outcome", .text("ACQ")), ("court.act_date", .day(Day(20_600)))]
+            [("case_no", .text("75-1")), ("outcome", .text("ACQ")), ("court.act_date", .day(Day(20_505)))]
                 + person(iin: nil, "Обынова", "Асел", birth: "1985-07-01"))
         try fixture.send(almaty)
         let first = try #require(try fixture.store.subjects.find(.iin("850707100017")).first).number

@@ -1,5 +1,6 @@
 import Contract
 import Records
+import StoreBase
 import TestSupport
 import Testing
 

@@ -37,6 +37,8 @@ struct PageOptions: ParsableArguments {
         text: ([Row]) -> String
     ) async throws {
         try await read(operation, query: query, at: target) { page in
+            // An empty part of a list does not say that there is nothing.
+            if !target.json, page.rows.isEmpty, page.uncompared > 0 { return }
             if target.json { sayJSON(page.json) } else { Console.say(text(try Row.list(.array(page.rows)))) }
         }
     }

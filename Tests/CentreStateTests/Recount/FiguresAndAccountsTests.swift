@@ -77,6 +77,9 @@ struct FiguresAndAccountsTests {
         for type in ["3", "4", "15", "16-2"] {
             #expect(try persons(type) { !$0.isEnded } == figure("SR.01.\(type).END", "2026-03"), "account \(type)")
         }
+        // The last verdicts enter into force in April.
+        fixture.leaderMilliseconds = Self.noon(of: Self.to.adding(days: 45))
+        try fixture.apply([.own([]), .own([])])
         let (sentenced, banned) = (try figure("F11.01", "2026"), try figure("F10.06.RIGHT", "2026"))
         #expect(try persons("1") { Self.convicted.contains($0.state) } == sentenced && sentenced > 0)
         #expect(try persons("8") { $0.state != "CANCELLED" } == banned && banned > 0)

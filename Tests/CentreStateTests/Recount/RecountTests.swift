@@ -79,6 +79,16 @@ struct GeneratedMonths: Sendable {
         }
     }
 
+    /// Takes the officer's step without which the form counts no inspection.
+    private func confirm(_ order: CheckedDocument, at territory: TestTerritory) {
+        territory.register(
+            "IN-5", "reg-" + order.document, sender: territory.territory,
+            [
+                ("act_ref", .text(order.sender + "/" + order.document)), ("decision", .text("REG")),
+                ("doc_date", .day(order.documentDay)),
+            ])
+    }
+
     /// Returns noon of a day in UTC+5.
     private static func noon(of day: Day) -> UInt64 { UInt64(day.number) * 86_400_000 + 7 * 3_600_000 }
 
@@ -118,6 +128,9 @@ struct GeneratedMonths: Sendable {
             territory.stamp = Stamp(milliseconds: Self.noon(of: line.document.documentDay) + UInt64(place))
             territory.register(
                 line.document.kind, line.document.document, sender: line.document.sender, line.document.values)
+            if line.document.kind.code == "IN-1", line.card.is("registration_decision", "REG") {
+                confirm(line.document, at: territory)
+            }
             if place % 500 == 499 { try fixture.send(territory) }
         }
         try fixture.send(territory)

@@ -129,6 +129,7 @@ extension HandMadeMonth {
     package static func inspections() -> [FactRow] {
         func act(_ name: String, _ day: String, _ decision: String, _ refusals: String? = nil) -> FactRow {
             var values: [String: FactValue] = ["registration_decision": .text(decision), "body": .text("B1")]
+            values["confirmed_decision"] = .text(decision)
             if let refusals { values["refusal_codes"] = .text(refusals) }
             return row("IN-1", name, "KZ-75", day, values)
         }

@@ -27,6 +27,8 @@ struct FollowUpReading {
         case .person(let slot, _):
             guard let person = subject(slot) else { return [] }
             return try reading.records(of: kind, about: persons.members(of: person), in: slot, persons.set)
+                // The slip can be in the person instead of the reference.
+                .filter { try preparer.law.contradictions.targets(of: $0, kind: kind, reading.connection).isEmpty }
                 .compactMap(card)
         case .alike(let alike):
             guard let person = subject(alike.slot) else { return [] }

@@ -121,8 +121,20 @@ package struct ReadRecord {
             }
         }
         restrictions = closures.map(RestrictionAnswer.init)
+        // Those entries can be all that have the text or a person.
+        func wholeSlots(_ closure: PersonalRegister.Matter) -> [UInt16] {
+            let own = closure.parts.filter { $0.record == first.entry.record }
+            return own.filter { part in
+                guard part.scope != .record else { return true }
+                let stating = documents.filter { $0.entry.blocks.contains { $0.slot == part.slot } }
+                let closed = own.filter { $0.slot == part.slot && $0.former == nil }.map(\.scope)
+                return !part.hidesPerson(of: kind) && stating.contains(where: \.entry.act.opens)
+                    && stating.allSatisfy { closed.contains(.entry($0.at)) }
+            }.map(\.slot)
+        }
         restrictionsOfPersons = closures.filter { closure in
             closure.parts.contains { $0.record == first.entry.record && $0.hidesPerson(of: kind) }
+                || wholeSlots(closure).contains { $0 > 0 }
         }.map { closure in
             var restriction = RestrictionAnswer(closure)
             // The public list says when it has withdrawn an entry.
@@ -131,7 +143,7 @@ package struct ReadRecord {
         }
         var (blocks, destroyed): ([RestrictionAnswer], Set<UInt16>) = (restrictionsOfPersons, [])
         for closure in closures {
-            let slots = closure.parts.filter { $0.record == first.entry.record && $0.scope == .record }.map(\.slot)
+            let slots = wholeSlots(closure)
             let restriction = RestrictionAnswer(closure)
             if !slots.isEmpty { blocks.append(restriction) }
             if restriction.state == PersonalRegister.State.destroyed.rawValue { destroyed.formUnion(slots) }

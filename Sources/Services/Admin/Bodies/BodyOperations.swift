@@ -183,11 +183,13 @@ package struct BodyOperations {
         var outcomes: [RecordTransferAnswer] = []
         var acts: [OwnAct] = []
         var subjects: Set<SubjectNumber> = []
+        let moved = Set(try request.numbers.map { number throws(NodeError) in try held(number).0.anchor })
         for number in request.numbers {
             let (stored, holders) = try held(number)
             subjects.formUnion(try NodeError.translated(store.records.subjects(of: stored.anchor)))
-            let releases = request.isReleasing ? holders.holders.filter { $0.territory != request.to }.map(\.dot) : []
-            var after = request.isReleasing ? [] : holders.territories
+            let kept = request.isReleasing ? try holdersOfProceeding(of: stored, except: moved) : holders.territories
+            let releases = holders.holders.filter { !(kept + [request.to]).contains($0.territory) }.map(\.dot)
+            var after = holders.territories.filter(kept.contains)
             if !after.contains(request.to) { after.append(request.to) }
             outcomes.append(RecordTransferAnswer(number: number, before: holders.territories, after: after.sorted()))
             acts.append(
@@ -201,6 +203,23 @@ package struct BodyOperations {
     }
 
     private static let transfersMost = 1_000
+
+    /// Returns the holders of the proceeding whose state depends on a card. They must keep receiving its corrections.
+    private func holdersOfProceeding(of card: StoredRecord, except moved: Set<Int64>) throws(NodeError) -> [String] {
+        let edition = law.catalogue.edition(on: card.accounted)
+        let step = edition.proceeding(withStep: card.kind)?.steps.first { $0.kind == card.kind }
+        guard let field = step?.reference ?? edition.validityReference(of: card.kind) else { return [] }
+        var territories: [String] = []
+        for case .text(let name)? in card.documents.flatMap(\.entry.writes).filter({ $0.field == field }).map(\.value) {
+            let opening = try NodeError.translating { () throws(StorageError) -> Int64? in
+                if PrintedNumbers.isNumber(name) { return try store.records.find(name)?.anchor }
+                return try store.index.known([RecordID(name: name)]).values.first?.opening.packed
+            }
+            guard let opening, !moved.contains(opening) else { continue }
+            territories += try NodeError.translated(store.holders(of: opening)).territories
+        }
+        return territories
+    }
 
     private func held(_ number: String) throws(NodeError) -> (StoredRecord, RecordHolders) {
         let stored = try NodeError.translated(store.records.find(number))

@@ -48,7 +48,10 @@ package struct ConvictionCertificate {
                     + "`esep personal plan` lists them.", field: "surname")
         }
         if request.subject == nil { try Self.requireFirstName(names, in: subject?.identities ?? []) }
+        let day = try NodeError.translated(persons.store.day())
         var found = try await persons.findPersons(byNumber, caller: caller)
+        // The audit log entry was the first proposal of a new day, and has put that day's verdicts in force.
+        if day < SystemClock.today { found = try await persons.findPersons(byNumber, caller: caller) }
         // Others can have the number on a card, too.
         if let subject { found.subjects.removeAll { $0.subject != String(subject.number.number) } }
         let named = try await namesakes(byName, caller)

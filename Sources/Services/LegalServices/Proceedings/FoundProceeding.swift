@@ -27,7 +27,14 @@ package struct FoundProceeding {
 
     /// Returns the digest that a new step stores; nil if no correction reopens the step.
     func basis(for step: Values, kind: CardKind, by judgement: StepJudgement) -> String? {
-        guard let rule = judgement.reopenableStep(of: step, kind: kind) else { return nil }
+        guard let rule = judgement.reopenableStep(of: step, kind: kind) else {
+            guard state.validity != nil else { return nil }
+            // A refusal is final, unless the walk shows that it would refuse only the requested last day.
+            var card = ProceedingCard(name: "", kind: kind, values: step, accepted: changedOn, order: state.last.order)
+            (card.seen, card.basis) = (state.last.name, basis.text)
+            let after = state.proceeding.state(of: state.opening, after: state.steps + [card], in: edition)
+            return after?.last == card && after?.decision != card ? basis.text : nil
+        }
         let namesOthers = !state.proceeding.namingFields(for: rule, in: edition).isEmpty
         var stored = namesOthers ? basis : StepBasis(opening: opening.version)
         stored.requestedDay = basis.requestedDay

@@ -24,6 +24,13 @@ extension ProceedingStore {
                     name: $0.record.kind.labels[language], day: $0.card.accepted.text,
                     facts: $0.record.publishedFacts($0.shown(under: state.validity), in: language))
             })
+        // The card that requested the granted day can have been corrected since.
+        if let last = state.validity?.lastDay, !cards.isEmpty,
+            !cards.contains(where: { $0.rule.until.flatMap($0.card.values.day) == last })
+        {
+            let label = Labels(en: "Extended until", kk: "Ұзартылған мерзімнің соңы", ru: "Продлено до")
+            answer.cards[0].facts.append(.init(path: "last_day", label: label[language], value: last.words))
+        }
         answer.heading = heading(of: found, among: cards, on: today, in: language)
         answer.takesBin = state.proceeding.openCards.contains { $0.confirmed != nil }
         if let bin {
