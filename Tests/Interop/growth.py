@@ -48,9 +48,9 @@ EXPECTED_GROWTH = {
     "listRecords newest at the territory": "steps over the audit entries since the oldest listed card",
     "countAccounts": "counts the open entries",
     "listAccounts with total": "counts the entries of the register",
-    "listConflicts": "compares up to 2,000 wanted persons again after new cards",
+    "listConflicts": "reads the open wanted notices",
     # A territory adds the lines of the centre's desk to its own.
-    "showDesk": "compares up to 100 wanted persons again after new cards",
+    "showDesk": "reads the open wanted notices",
 }
 
 Check = str | Callable[[Any], Any]
