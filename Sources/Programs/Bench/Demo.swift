@@ -137,6 +137,10 @@ package struct Demo {
                     territories: [generator.settings.territory], cards: counts[code] ?? 0, completeFrom: first.text,
                     act: act)
                 _ = try await client.bytes(.closeSender, of: ["code": code], body: request.bytes)
+                try await wait(for: "the statistics of \(code)") {
+                    let status: NodeStatusAnswer = try await client.ask(.showNode)
+                    return status.derivedPercent == nil
+                }
             }
         }
     }

@@ -79,7 +79,7 @@ struct FiguresAndAccountsTests {
         }
         // The last verdicts enter into force in April.
         fixture.leaderMilliseconds = Self.noon(of: Self.to.adding(days: 45))
-        try fixture.apply([.own([]), .own([])])
+        for _ in 0..<2 { try fixture.finishDeferredWork() }
         let (sentenced, banned) = (try figure("F11.01", "2026"), try figure("F10.06.RIGHT", "2026"))
         #expect(try persons("1") { Self.convicted.contains($0.state) } == sentenced && sentenced > 0)
         #expect(try persons("8") { $0.state != "CANCELLED" } == banned && banned > 0)

@@ -76,7 +76,7 @@ class Node(nodes.Node):
         self.process.kill()
         self.process.wait()
 
-    def exchange(self, target, data, headers):
+    def exchange(self, target, data, headers, retries=120):
         try:
             if time.monotonic() - self.used > 20 or not self.connection.sock:
                 self.connection.close()
@@ -88,6 +88,10 @@ class Node(nodes.Node):
             text, self.used = response.read(), time.monotonic()
         except (OSError, http.client.HTTPException) as error:
             raise Fatal(f"{self.name} did not respond to {target}: {error}\n{self.last_lines()}") from error
+        # After a kill, a node refuses work until it has completed its search index.
+        if response.status == 503 and b'"code":"starting"' in text and retries:
+            time.sleep(0.5)
+            return self.exchange(target, data, headers, retries - 1)
         if response.status >= 500:
             raise Fatal(f"{self.name} responded to {target} with {response.status}: {text.decode()}")
         return response.status, text

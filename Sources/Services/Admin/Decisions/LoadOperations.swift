@@ -66,6 +66,11 @@ package struct LoadOperations {
         let request: SenderCloseRequest = try call.request()
         let (load, counts) = try await reconcile(call)
         try await decisions.decide([.loadClosed(load)], try ActRequest(request.act), call.caller)
+        // The load's inspections now count as registered. Scripts close the next load, or run a report, at once.
+        for _ in 0..<200 {
+            guard (try? decisions.store.derivedPercent()) != nil else { break }
+            try? await Task.sleep(for: .milliseconds(100))
+        }
         var answer = SenderCloseAnswer(sender: load.sender, closed: ClosedLoadAnswer(load))
         for (kind, years) in counts.cards.sorted(by: { $0.key < $1.key }) {
             for (year, cards) in years.sorted(by: { $0.key < $1.key }) {
