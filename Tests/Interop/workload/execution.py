@@ -10,6 +10,8 @@ OPENING = ("register", "signed", "zero")
 
 
 def execute(state, step):
+    if state.network.is_held_too_long():
+        renew_links(state)
     step.setdefault("id", f"d{len(state.steps) + 1}")
     state.steps.append(step)
     do, network = step["do"], state.network
@@ -37,6 +39,16 @@ def execute(state, step):
         oracles.check_agreement(state, name, [step["at"]] if is_new else None)
     if do == "identity" or any(name in state.notices for name in names):
         oracles.check_wanted(state, names if is_local and do in oracles.CORRECTIONS else state.notices)
+
+
+def renew_links(state):
+    """Lets offline offices catch up once, so that they keep their links on a slow machine."""
+    network = state.network
+    offline, is_apart = network.offline, network.is_apart
+    network.set_links([], False)
+    network.settle()
+    network.set_links(offline, is_apart)
+    state.shown.clear()
 
 
 def reconnect(state):

@@ -48,6 +48,7 @@ class Link:
         self.port, self.up, self.server = port, threading.Event(), socket.create_server(("127.0.0.1", 0))
         self.address = f"127.0.0.1:{self.server.getsockname()[1]}"
         self.up.set()
+        self.last_up = time.monotonic()
         threading.Thread(target=self.relay, daemon=True).start()
 
     def relay(self):
@@ -191,9 +192,16 @@ class Network:
         self.offline, self.is_apart = set(offline), is_apart
         links = [(self.nodes[name].link, self.is_online(name)) for name in OFFICES]
         for link, is_up in [*links, (self.partner_link, not is_apart)]:
+            if link.up.is_set():
+                link.last_up = time.monotonic()
             (link.up.set if is_up else link.up.clear)()
         if is_apart and remaining(lambda: [n for n in ("first", "second") if self.nodes[n].get("node")["copies"] > 1]):
             raise Fatal("the partners do not notice that they are apart")
+
+    def is_held_too_long(self):
+        """After about 20 seconds, an office gives up on its link and dials the address that the centre announces."""
+        held = [self.nodes[name].link for name in OFFICES if not self.is_online(name)]
+        return any(time.monotonic() - link.last_up > 12 for link in held)
 
     def settle(self, names=OFFICES):
         """Waits until the centre has the logs of these nodes, if they are online."""
