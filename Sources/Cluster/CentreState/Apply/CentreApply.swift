@@ -209,7 +209,9 @@ final class CentreApply {
         self.index = index
         leaderMilliseconds = batch.leaderMilliseconds
         let isPastWrongClock = latestMilliseconds > leaderMilliseconds + UInt64(ClockWatch.wrongMilliseconds)
+        let formerDay = Day(milliseconds: latestMilliseconds)
         latestMilliseconds = isPastWrongClock ? leaderMilliseconds : max(latestMilliseconds, leaderMilliseconds)
+        if Day(milliseconds: latestMilliseconds) < formerDay, law.awaitsDates { try accounts.revertEarlyEvents() }
         switch batch.content {
         case .own(let entries):
             return .own(try applyOwn(entries, at: index))

@@ -158,7 +158,7 @@ final class AccountsCheck {
                 ).cards(for: followUp) { slot in line.parties.first { $0.slot == slot }?.subject }
             }
         ).compactMap { event in
-            if preparer.law.awaitsDates, event.isPending(on: today) { return nil }
+            if preparer.law.awaitsDates, event.isPending(on: max(line.day, today)) { return nil }
             var event = event
             event.scope = event.scope.sealed(by: store.blind)
             return event

@@ -129,12 +129,25 @@ struct AccountWork: CentreDuty {
         return subjects
     }
 
-    /// Returns the events that count today, and schedules the record for the day of the next one.
+    /// Makes events pending again that have taken effect while the leader's clock was ahead.
+    func revertEarlyEvents() throws {
+        let early = """
+            SELECT DISTINCT event.record FROM account_event AS event CROSS JOIN record ON record.at = event.record
+            WHERE event.day > ? AND event.day > record.day ORDER BY 1
+            """
+        let anchors: [Int64] = try connection.rows(early, Int64(Day(milliseconds: apply.latestMilliseconds).number)) {
+            $0.integer(0)
+        }
+        for anchor in anchors { try apply.deferredTasks.put(off: .accounts, on: anchor) }
+    }
+
+    /// Returns the events that count today, and schedules the record for the day of the next one. The day of the
+    /// record's arrival has come, even if the leader's clock is behind.
     func events(
         of record: DescribedRecord, anchor: Int64, number: Serial, subjects: [UInt16: SubjectNumber], isNew: Bool
     ) throws -> [AccountEvent] {
         let all = try statedEvents(of: record, anchor: anchor, number: number, subjects: subjects, isNew: isNew)
-        let day = Day(milliseconds: apply.latestMilliseconds)
+        let day = max(record.accounted, Day(milliseconds: apply.latestMilliseconds))
         guard law.awaitsDates, let next = all.filter({ $0.isPending(on: day) }).map(\.day).min() else { return all }
         try DueRows(statements: statements)
             .insert(Judging.Key(anchor: anchor, code: Self.pendingCode, path: ""), on: next.adding(days: -1))

@@ -12,12 +12,11 @@ import Wire
 /// after it, and nothing may lead from the person to the destroyed records.
 struct BeforeDestruction {
     /// The cards count for the month in which the system has accepted them: April, or a later one if days are short.
-    private static let plans: [CountPlan] = {
-        let edition = Papers.catalogue.newest
-        return ["2026-04", "2026-05"].compactMap { ReportPeriod($0) }.flatMap { period in
+    private static func plans(of edition: Edition) -> [CountPlan] {
+        ["2026-04", "2026-05"].compactMap { ReportPeriod($0) }.flatMap { period in
             edition.forms.flatMap { (try? FormCounting(form: $0, edition: edition, period: period))?.plans ?? [] }
         }
-    }()
+    }
 
     private let number: UInt32
     private let isHeld: Bool
@@ -29,6 +28,7 @@ struct BeforeDestruction {
     private let isWhole: Bool
     /// True if a card about the person stays. Nothing ties it to the destroyed ones, so a form can count two persons.
     private let leavesCards: Bool
+    private let plans: [CountPlan]
     private let counts: [[String]]
     private let accounts: Set<String>
 
@@ -47,10 +47,11 @@ struct BeforeDestruction {
         isWhole = try store.personalData.omitted(from: lines).isEmpty
         let members = try lines.flatMap(\.subjects).flatMap { try store.subjects.subject($0).members }
         leavesCards = try !records.isSuperset(of: store.personalData.lines(of: members).map(\.record))
-        (counts, accounts) = (try Self.counts(store), try Self.accounts(store))
+        plans = Self.plans(of: store.lawInForce.current.catalogue.newest)
+        (counts, accounts) = (try Self.counts(plans, store), try Self.accounts(store))
     }
 
-    private static func counts(_ store: CentreStore) throws -> [[String]] {
+    private static func counts(_ plans: [CountPlan], _ store: CentreStore) throws -> [[String]] {
         try store.count(plans).answers.map { rows in rows.map { "\($0.groups) \($0.value)" }.sorted() }
     }
 
@@ -74,8 +75,8 @@ struct BeforeDestruction {
         try check(keysOf: matter, grantedBy: store, node)
         // Terms end with the day of the log, whatever is destroyed.
         guard isAlone, try store.day() == day else { return }
-        let after = try Self.counts(store)
-        if let place = counts.indices.first(where: { counts[$0] != after[$0] && mustStay(Self.plans[$0]) }) {
+        let after = try Self.counts(plans, store)
+        if let place = counts.indices.first(where: { counts[$0] != after[$0] && mustStay(plans[$0]) }) {
             throw Violation(
                 "figures", "at \(node) matter \(number) changes a figure from \(counts[place]) to \(after[place])")
         }
