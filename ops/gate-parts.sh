@@ -86,6 +86,8 @@ define_interop_parts() {
         'with_release Tests/Interop/agency --built'
     part interop/uploads "Tests/Interop/uploads* $shared ops/clients" 'with_release Tests/Interop/uploads'
     part interop/opendata "Tests/Interop/opendata* $shared Tests/PagesTests Tests/Support" Tests/Interop/opendata
+    part interop/agreement "Tests/Interop/agreement* Tests/Interop/figures Tests/Interop/postgres.sh ops/docs/using $shared" \
+        'with_release Tests/Interop/agreement'
     part interop/formats 'Tests/Interop/formats Tests/WireTests/Golden' Tests/Interop/formats
     for name in 1 2 3 4; do
         part "workload/$name" "Tests/Interop/documents* Tests/Interop/workload $shared" \

@@ -131,11 +131,12 @@ struct JobCostTests {
         #expect(try centre.says("3", of: "W19") == "WANTED")
     }
 
-    @Test func aQueryLooksUpRestrictedAndDestroyedCardsOnce() throws {
+    @Test func restrictedAndDestroyedCardsCostACountNothingAndAreNotListed() throws {
         let fixture = centre.fixture
         try send((0..<21).map { .suspect("P\($0)", Self.stranger($0), in: "75-\($0)") })
         let plan = CountPlan(kind: "CR-2", test: .all([]), accounted: nil, joins: [], measure: .rows, groups: [])
-        func visible() throws -> Int { try store.query(counting: [], listing: [plan]).records[0].count }
+        func counted() throws -> [Int64] { try store.query(counting: [], listing: [plan]).records[0] }
+        func visible() throws -> Int { try store.listable(counted()[...], limit: 99).count }
         func parts(_ places: Range<Int>) throws -> [PersonalAct.Part] {
             try places.flatMap { try fixture.parts(of: store.subjects.subject(fixture.subject(of: "P\($0)"))) }
         }
@@ -145,12 +146,12 @@ struct JobCostTests {
         try decide(.block, 1, parts(0..<1))
         try fixture.destroy(parts(1..<2))
         #expect(try visible() == 19)
-        let few = try steps(visible)
+        let few = try steps { try counted().count }
         try decide(.block, 3, parts(2..<11))
         try fixture.destroy(parts(11..<20))
         #expect(try visible() == 1)
-        #expect(try steps(visible) <= few + 20)
-        #expect(try visible() == 1)
+        #expect(try steps { try counted().count } <= few + 20)
+        #expect(try counted().count == 21)
         try decide(.unblock, 3)
         #expect(try visible() == 10)
         #expect(store.lawInForce.current.personal.blocked.map(\.number) == [1])

@@ -36,6 +36,17 @@ struct PendingDateTests {
         }
     }
 
+    @Test func aVerdictWaitsAgainWhenAWrongClockIsCorrected() throws {
+        let centre = try StoryCentre(.asWritten, [.verdict("V1", Self.person, "FINE", on: "2026-03-20")])
+        let now = centre.fixture.leaderMilliseconds
+        try centre.pass(days: 30)
+        #expect(try states("1", centre) == ["CONV"])
+        centre.fixture.leaderMilliseconds = now
+        try centre.pass(days: 1)
+        try centre.fixture.finishDeferredWork()
+        #expect(try states("1", centre) == [])
+    }
+
     @Test func aNoticeThatBeginsLaterIsShownWithARemark() throws {
         let centre = try StoryCentre(.asWritten, [.search("W1", Self.person, from: "2026-03-04")])
         #expect(try centre.says("3", of: "W1") == "WANTED R325 2026-03-04")

@@ -56,7 +56,7 @@ struct RealCountryTests {
         #expect(try [count("KZ-75"), count("KZ-62")] == [224, 5])
     }
 
-    @Test func mostCardsOfTheLastDayArriveOnTimeAndNoneDisagreesWithItsArticles() throws {
+    @Test func cardsOfTheLastDayAreLateByTheirActsAndNoneDisagreesWithItsArticles() throws {
         var settings = GeneratorTests.settings(count: 3_000)
         settings.isWrittenOnLastDay = true
         settings.rareLives = 300
@@ -65,7 +65,7 @@ struct RealCountryTests {
             guard case .accepted(let document) = outcome else { return _ = Issue.record("\(outcome): \(line)") }
             for warning in document.warnings { warnings[warning.code + " " + warning.path, default: 0] += 1 }
         }
-        #expect((60...300).contains(warnings["V006 doc_date"] ?? 0), "\(warnings)")
+        #expect(warnings["V006 registered_at"] ?? 0 > 60 && warnings["V006 doc_date"] ?? 0 < 60, "\(warnings)")
         let ofArticles = ["articles", "severity", "marks", "fine"]
         #expect(warnings.keys.allSatisfy { key in !ofArticles.contains { key.contains($0) } }, "\(warnings)")
     }

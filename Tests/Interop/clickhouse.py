@@ -81,6 +81,13 @@ def expect_form(source):
                 f"SELECT territory, {column} AS code, count() FROM {engine.facts}.fact_cr_1 "
                 f"WHERE toYear(toDate(counted_on)) = {TODAY.year} GROUP BY territory, code")
             assert expected and sorted(counted.splitlines()) == expected, (counted, expected)
+    sent = json.loads(
+        cluster.run("report", "run", "1-M", "--period", str(TODAY.year), "--indicator", "1M.03", "--json", *source))
+    for engine in readers:
+        cases = f"GLOBAL IN (SELECT assumeNotNull(case_no) FROM {engine.facts}.fact_cr_3 WHERE decision = 'COURT')"
+        counted = engine.query(
+            f"SELECT count() FROM {engine.facts}.fact_cr_1 WHERE ifNull(coalesce(joined_case_no, case_no), 0) {cases}")
+        assert int(counted) == sent["figures"][0]["value"] > 0, (counted, sent["figures"])
     return form["figures"][0]["value"]
 
 

@@ -189,9 +189,23 @@ import Testing
         var context = Desk.context(for: example)
         // The card's term is one working day; its day is Tuesday 3 March 2026.
         context.receivedMilliseconds += 86_400_000
-        #expect(!desk.codes(example, in: context).contains("V006 doc_date"))
+        #expect(!desk.codes(example, in: context).contains("V006 registered_at"))
         context.receivedMilliseconds += 86_400_000
-        #expect(desk.codes(example, in: context).contains("V006 doc_date"))
+        #expect(desk.codes(example, in: context).contains("V006 registered_at"))
+    }
+
+    @Test func theTermOfEveryCardOfSendersRunsFromItsAct() throws {
+        let edition = try Catalogue.embedded().newest
+        let (act, today) = (Day(year: 2026, month: 6, day: 3), Day(year: 2026, month: 12, day: 28))
+        for kind in edition.kinds where !edition.kindsOfOfficers.contains(kind.code) {
+            let written = try #require(kind.field(role: .documentDay)).number
+            #expect(kind.field(try #require(kind.termStarts.last)).map(kind.demands) == true, "\(kind.code)")
+            #expect(kind.termStarts.contains(written) == ["CR-2", "FC-1"].contains(kind.code))
+            for start in kind.termStarts where start != written {
+                let values = Values([.init(field: start, value: .day(act)), .init(field: written, value: .day(today))])
+                #expect(edition.isLate(kind, values: values, received: today), "\(kind.code)")
+            }
+        }
     }
 
     @Test func aDocumentOfAnEarlierRegisterIsNeverLate() throws {
@@ -199,9 +213,9 @@ import Testing
         let example = try desk.example("CR-1")
         var context = Desk.context(for: example)
         context.receivedMilliseconds += 400 * 86_400_000
-        #expect(desk.codes(example, in: context).contains("V006 doc_date"))
+        #expect(desk.codes(example, in: context).contains("V006 registered_at"))
         context.isOfEarlierRegister = { sender, day in !sender.isEmpty && day == Day(year: 2026, month: 3, day: 3) }
-        #expect(!desk.codes(example, in: context).contains("V006 doc_date"))
+        #expect(!desk.codes(example, in: context).contains("V006 registered_at"))
     }
 
     @Test func aDocumentOfTomorrowIsRefusedBeyondTheClockTolerance() throws {

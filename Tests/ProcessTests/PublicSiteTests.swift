@@ -95,12 +95,12 @@ extension ProcessTests {
             if late["registration_no"] != nil { late["registration_no"] = "257500031199999-1" }
             _ = try desk.register(Array(try JSONSerialization.data(withJSONObject: late)) + [10], kind: "CR-1")
             try desk.seat.waitForEmptyBacklog()
+            let published = try TestFile.bytes(folder + "/en/1-M/2024.csv")
             let rebuilt = try centre.done(["product", "build", "--form", "1-M", "--to", folder])
-            #expect(rebuilt.errors.contains("1-M 2024 is not published in full: V906"), "\(rebuilt)")
-            #expect(try Self.row("The whole country", on: folder + "/en/1-M/2024.html") == "17")
+            #expect(!rebuilt.errors.contains("1-M 2024"), "\(rebuilt)")
             let filed = String(decoding: try TestFile.bytes(folder + "/en/1-M/2024.html"), as: UTF8.self)
-            #expect(filed.contains("Territories with figures: 1 of 20."))
-            #expect(!FileManager.default.fileExists(atPath: folder + "/en/1-M/2024.csv"))
+            #expect(filed.contains("These are the figures as published."))
+            #expect(try TestFile.bytes(folder + "/en/1-M/2024.csv") == published)
             #expect(try Self.row("The whole country", on: folder + "/en/1-AD/2025-Q3.html") == "7")
         }
 

@@ -158,7 +158,7 @@ extension ProcessTests {
                     #expect(try officers[0].run(request, at: centre).status == 3)
                     #expect(try officers[1].run(["approve", "1"], at: centre).status == 0)
                 }
-                #expect(try country.query("AD-1 --persons")["total"]["value"].integer == persons - 1)
+                #expect(try country.query("AD-1 --persons")["total"]["value"].integer == persons)
                 let listed = try country.query("AD-1 --list")["records"].list.compactMap(\.["document"].text)
                 #expect(listed.sorted() == others.sorted())
             }
@@ -170,7 +170,7 @@ extension ProcessTests {
             #expect(
                 try analyst.run(Self.words("query AD-1 --where age_on_act>=18 --by age_group"), at: centre).status == 0)
             let refusals = [
-                ("AD-1 --where age_on_act=33", "only in groups"), ("AD-1 --by body", "can identify"),
+                ("AD-1 --where age_on_act=33", "only in groups"), ("AD-1 --by case_user", "can identify"),
                 ("AD-1 --list --basis a --purpose b", "may not"), ("AD-1 --by person.iin", "encrypted"),
                 ("CR-1 --where case_no=1", "encrypted"), ("CR-1 --by sevrity", "are: severity"),
                 ("CR-1 --where severity=GRAV", "GRAVE"), ("CR-1 --where articles.code=1888", "CC-188"),

@@ -251,7 +251,7 @@ package final class CentreStore: Sendable {
     package var outbox: CentreOutbox { CentreOutbox(store: self) }
     package var personalData: CentrePersonalData { CentrePersonalData(store: self) }
     package var proceedings: CentreProceedings { CentreProceedings(store: self) }
-    package var punctuality: PunctualityCounts { PunctualityCounts(file: file, law: law) }
+    package var punctuality: PunctualityCounts { PunctualityCounts(store: self, law: law) }
     package var records: CentreRecords { CentreRecords(store: self) }
     package var refolding: CentreRefolding { CentreRefolding(store: self) }
     package var seating: CentreSeating { CentreSeating(file: file) }

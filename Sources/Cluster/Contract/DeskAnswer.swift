@@ -26,6 +26,8 @@ package struct DeskAnswer: PlainAnswer, DescribedValue {
         case findings
         /// Report forms whose due day has passed.
         case lateForms = "late-forms"
+        /// Published reports whose figures differ from the present cards.
+        case changedForms = "changed-forms"
         /// Years whose public holidays no edition has, although they begin soon or have begun.
         case missingHolidays = "missing-holidays"
         /// Code lists that end soon or have ended, such as the monthly calculation index.
@@ -52,6 +54,7 @@ package struct DeskAnswer: PlainAnswer, DescribedValue {
             case .lateBlocks: .changePersonal
             case .findings: .correctRecord
             case .lateForms: .listDueReports
+            case .changedForms: .placeReport
             case .missingHolidays, .endingLists: .enactEdition
             case .senderCertificates: .registerSender
             case .collections: .changeCollections

@@ -59,6 +59,11 @@ package struct PunctualityAnswer: PlainAnswer, DescribedValue {
     package var late: UInt64
     /// Number of cards that the territory refused to the sender's program. They are not among `cards`.
     @DefaultedMember package var refused: UInt64
+    /// Number of zero reports, and of the late ones. They are not among `cards` either.
+    @DefaultedMember package var zeroReports: UInt64 = 0
+    @DefaultedMember package var lateZeroReports: UInt64 = 0
+    /// Number of duties of finished months for which neither a card nor a zero report came.
+    @DefaultedMember package var missing: UInt64 = 0
 
     package init(territory: String, sender: String, name: String, cards: UInt64, late: UInt64, refused: UInt64 = 0) {
         self.territory = territory

@@ -17,17 +17,25 @@ package struct QueryAnswer: PlainAnswer, DescribedValue {
         @FigureMember package var value: JSONValue = .null
         /// Value per 100,000 inhabitants.
         @FigureMember package var rate: JSONValue = .null
+        /// Percentage of the total.
+        @FigureMember package var share: JSONValue = .null
+        /// Number of cards that lack the summed field.
+        @FigureMember package var unstated: JSONValue = .null
         @FigureMember package var compared: JSONValue = .null
         @FigureMember package var change: JSONValue = .null
         @FigureMember package var percent: JSONValue = .null
         /// Codes in the compared period, if they differ: `2025-03` for `2026-03`.
         @OptionalMember package var comparedCodes: [String] = []
+        /// `value` and `compared`, if they lack territories that other rows of their time series have.
+        @OptionalMember package var partial: [String] = []
 
         package init() {}
 
         package subscript(figure: String) -> JSONValue {
             switch figure {
             case "rate": rate
+            case "share": share
+            case "unstated": unstated
             case "compared": compared
             case "change": change
             case "percent": percent
@@ -59,11 +67,12 @@ package struct QueryAnswer: PlainAnswer, DescribedValue {
     /// Rows for a file. A query without groups has only its total.
     package var lines: [Row] { groups.isEmpty ? [total] : rows }
 
+    /// Each row repeats the total in its last columns. A further row would be added up by programs that read the file.
     package var csv: String {
         CSVText.table(
             groups.flatMap { [$0.name, $0.name + "_label"] } + figures.map(\.name),
             lines.map { row in zip(row.codes, row.labels).flatMap { [$0, $1] } + figures.map { row[$0.name].digits } },
-            gaps: gaps)
+            gaps: gaps, totals: groups.isEmpty ? [] : figures.map { ("total_" + $0.name, total[$0.name].digits) })
     }
 }
 
@@ -75,7 +84,7 @@ package struct QueryCardsAnswer: PlainAnswer, DescribedValue {
     package var records: [RecordListAnswer.Line] = []
     /// Value of `after` for the next page; null after the last.
     package var next: String?
-    /// Number of cards on all pages.
+    /// Number of cards that the query counts, including those that no page shows.
     package var total: UInt64 = 0
     package var missing: [ReportRunAnswer.MissingSource] = []
     package var gaps: [String] = []
@@ -106,11 +115,13 @@ extension JSONValue {
 
 extension CSVText {
     /// Returns a table whose last lines name the gaps. These lines have no value, so no program counts them.
-    fileprivate static func table(_ names: [String], _ rows: [[String]], gaps: [String]) -> String {
+    fileprivate static func table(
+        _ names: [String], _ rows: [[String]], gaps: [String], totals: [(name: String, value: String)] = []
+    ) -> String {
         let blank = names.map { _ in "" }
-        var lines = [names + ["gap"]]
-        lines += rows.map { $0 + [""] }
-        lines += gaps.map { blank + [$0] }
+        var lines = [names + ["gap"] + totals.map(\.name)]
+        lines += rows.map { $0 + [""] + totals.map(\.value) }
+        for gap in gaps { lines.append(blank + [gap] + totals.map { _ in "" }) }
         return lines.map { $0.map(cell).joined(separator: ",") + "\r\n" }.joined()
     }
 }

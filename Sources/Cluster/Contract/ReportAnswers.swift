@@ -157,6 +157,19 @@ package struct ReportRunAnswer: PlainAnswer, DescribedValue {
         package var isTerritory: Bool { code == territory }
     }
 
+    /// Missing territory that lacks only some card kinds, because its legacy registers did not have them.
+    package struct MissingKinds: PlainAnswer {
+        package var period: String
+        package var territory: String
+        package var kinds: [String]
+        /// Indicators that read these kinds. The others are complete.
+        package var indicators: [String]
+
+        package init(period: String, territory: String, kinds: [String], indicators: [String]) {
+            (self.period, self.territory, self.kinds, self.indicators) = (period, territory, kinds, indicators)
+        }
+    }
+
     /// Period of a series with the territories whose data are missing in it, wholly or in part.
     package struct MissingPeriod: PlainAnswer {
         package var period: String
@@ -196,6 +209,9 @@ package struct ReportRunAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var unreadRecords: UInt64? = nil
     /// Territories with a refused log. The figures can lack their cards and corrections.
     @OptionalMember package var refusedTerritories: [String] = []
+    @OptionalMember package var missingKinds: [MissingKinds] = []
+    /// Name of a `PublishedChange`. Present in public figures whose cards have changed since their publication.
+    @OptionalMember package var sincePublication: String? = nil
     /// Codes of the form's sections. Each is counted only on request.
     @OptionalMember package var sections: [String] = []
     /// The section that was asked for.

@@ -35,6 +35,8 @@ package struct ReportDueAnswer: PlainAnswer, DescribedValue {
     package var lacks: String?
     /// Day of the act that first placed the form for the period. Absent if it is not placed.
     @OptionalMember package var placed: String?
+    /// True if the present cards give other figures than the published ones.
+    @OptionalMember package var isChanged = false
 
     /// True if the form was placed after its due day.
     package var isPlacedLate: Bool { placed.map { $0 > due } ?? false }

@@ -7,9 +7,22 @@ extension ReportRunAnswer {
         kk: "ТОЛЫҚ ЕМЕС: бұл сандар есептелгенде кейбір жазбалар оқылмады",
         ru: "НЕПОЛНО: при подсчёте этих цифр часть записей не удалось прочитать")
 
-    /// Notices about unreadable records and refused logs.
+    /// Notices about unreadable records, refused logs, missing card kinds and changes since the publication.
     package var gapMarks: [Labels] {
-        [unreadRecords == nil ? nil : Self.unreadMark, GapWords.refusedLogs(of: refusedTerritories)].compactMap(\.self)
+        [
+            unreadRecords == nil ? nil : Self.unreadMark, GapWords.refusedLogs(of: refusedTerritories),
+            Self.mark(ofUnloaded: missingKinds.flatMap(\.kinds)), sincePublication.flatMap(PublishedChange.init)?.words,
+        ].compactMap(\.self)
+    }
+
+    /// Returns nil if there are no such kinds.
+    package static func mark(ofUnloaded kinds: [String]) -> Labels? {
+        let codes = Set(kinds).sorted().joined(separator: ", ")
+        guard !codes.isEmpty else { return nil }
+        return Labels(
+            en: "The legacy registers of some territories lack these card kinds: \(codes)",
+            kk: "Кейбір аумақтардың бұрынғы тізілімдерінде мына карточка түрлері жоқ: \(codes)",
+            ru: "В прежних реестрах некоторых территорий нет карточек этих видов: \(codes)")
     }
 
     package enum CSVStyle {

@@ -14,9 +14,17 @@ extension ReportRunAnswer {
         if !missing.isEmpty, last.map({ !unfinished.contains($0) }) ?? unfinished.isEmpty {
             gaps[last] = Set(missing.map(\.territory) + [whole])
         }
+        let byKind = Dictionary(grouping: missingKinds, by: \.period)
+        let silent = Set(missing.filter { !$0.isTerritory }.map(\.territory))
         var report = self
         for (place, figure) in figures.enumerated() where gaps[figure.period]?.contains(figure.territory) == true {
-            if Self.isZero(figure.value) { report.figures[place].value = .null }
+            guard Self.isZero(figure.value) else { continue }
+            let unaffected = (byKind[figure.period ?? period] ?? []).filter {
+                !$0.indicators.contains(figure.indicator)
+            }
+            let complete = Set(unaffected.map(\.territory)).subtracting(figure.period == last ? silent : [])
+            let causes = figure.territory == "KZ" ? gaps[figure.period]?.subtracting(["KZ"]) : [figure.territory]
+            if complete.isEmpty || causes?.isSubset(of: complete) != true { report.figures[place].value = .null }
         }
         if let section, gaps[last]?.contains(section.territory) == true {
             for (place, row) in section.rows.enumerated() {

@@ -497,6 +497,12 @@ static const unsigned char o_5_envelope[] = {
 static const unsigned char o_5_rules[] = {
 #embed "Released/5/rules.json"
 };
+static const unsigned char o_6_request[] = {
+#embed "Released/6/REQUEST.json"
+};
+static const unsigned char o_6_account_types[] = {
+#embed "Released/6/account_types.json"
+};
 static const unsigned char o_6_rules[] = {
 #embed "Released/6/rules.json"
 };
@@ -517,6 +523,8 @@ static const unsigned char o_6_envelope[] = {
 };
 
 static const struct esep_law_file released[] = {
+    {"6", "REQUEST.json", o_6_request, sizeof o_6_request},
+    {"6", "account_types.json", o_6_account_types, sizeof o_6_account_types},
     {"6", "rules.json", o_6_rules, sizeof o_6_rules},
     {"6", "INSPECTION.json", o_6_inspection, sizeof o_6_inspection},
     {"6", "PUBLICATION.json", o_6_publication, sizeof o_6_publication},

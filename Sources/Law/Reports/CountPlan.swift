@@ -29,8 +29,10 @@ package struct CountPlan: Hashable, Sendable {
         case column(FactColumn)
         /// The elements of a set column. A row counts once for each element.
         case elements(of: FactColumn)
-        /// The first value of the range that contains a day, an age, or the day of a moment.
-        case buckets(of: FactColumn, FactBucket, isMoment: Bool)
+        /// The first value of the range that contains a day or an age.
+        case buckets(of: FactColumn, FactBucket)
+        /// Some elements of `CardKind.articleParts`. A row counts once for each value that they give.
+        case pairs(of: FactColumn, ArticlePairs)
     }
 
     /// The value of `kind` in a plan that counts the duties of senders (`DutyRow`).
@@ -80,6 +82,21 @@ package struct FactJoin: Hashable, Sendable {
         package var other: FactColumn?
     }
 
+    /// Rows of a third kind that lead from the counted row's first key to that of the other row.
+    package struct Bridge: Hashable, Sendable {
+        package var kind: String
+        package var test: FactTest
+        package var from: FactColumn
+        package var to: FactColumn
+
+        package init(kind: String, test: FactTest, from: FactColumn, to: FactColumn) {
+            (self.kind, self.test, self.from, self.to) = (kind, test, from, to)
+        }
+    }
+
+    package var bridge: Bridge?
+    /// Test of the counted row. A row that fails it has no matching row.
+    package var ownTest = FactTest.always
     package var kind: String
     package var test: FactTest
     package var accounted: ClosedRange<Day>?
@@ -140,7 +157,7 @@ package struct DutyRow: Hashable, Sendable {
                 case .territory: row.territory.isEmpty ? .absent : .text(row.territory)
                 case .sender: .text(row.sender)
                 case .kind: .text(row.kind)
-                case .column, .elements, .buckets: .absent
+                case .column, .elements, .buckets, .pairs: .absent
                 }
             }
             counts[key, default: 0] += 1

@@ -34,13 +34,18 @@ package enum FactBucket: String, Hashable, Sendable {
         case .day: return day.text
         case .month, .quarter, .year: return period(holding: day).text
         case .week:
-            let thursday = day.adding(days: 4 - day.weekday)
-            let week = (thursday.number - Day(year: thursday.civil.year, month: 1, day: 1).number) / 7 + 1
-            return "\(thursday.civil.year)-W\(week < 10 ? "0" : "")\(week)"
+            let (year, week) = Self.isoWeek(of: day)
+            return "\(year)-W\(week < 10 ? "0" : "")\(week)"
         case .age:
             let range = range(holding: value)
             return "\(range.lowerBound)" + (range.upperBound == Self.oldest ? "+" : "-\(range.upperBound)")
         }
+    }
+
+    package static func isoWeek(of day: Day) -> (year: Int, number: Int) {
+        let thursday = day.adding(days: 4 - day.weekday)
+        let year = thursday.civil.year
+        return (year, Int(thursday.number - Day(year: year, month: 1, day: 1).number) / 7 + 1)
     }
 
     package static func ages(named text: String) -> ClosedRange<Int64>? {
@@ -65,14 +70,6 @@ package enum FactBucket: String, Hashable, Sendable {
         }
         return Day(written: text).map { $0...$0 } ?? ReportPeriod(reading: text)?.days
     }
-
-    /// Returns the day in UTC+5 of a moment in Unix milliseconds, also before 1970.
-    package static func day(ofMoment moment: Int64) -> Int64 {
-        let (days, rest) = (moment &+ 18_000_000).quotientAndRemainder(dividingBy: 86_400_000)
-        return rest < 0 ? days - 1 : days
-    }
-
-    package static func firstMoment(ofDay day: Int64) -> Int64 { day * 86_400_000 - 18_000_000 }
 }
 
 extension ClosedRange<Day> {

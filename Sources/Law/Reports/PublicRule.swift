@@ -28,8 +28,8 @@ package enum PublicRule: Hashable, Sendable {
         "position_group",
     ]
     /// Marks of an offence that describe the offender or the victim.
-    private static let traitMarks: Set<Value> = [.text("MINOR"), .text("FOREIGN"), .text("ALCO")]
-    private static let markList = "mark"
+    static let traitMarks: Set<Value> = [.text("MINOR"), .text("FOREIGN"), .text("ALCO")]
+    static let markList = "mark"
 
     /// Finds the rule for the whole figures of an indicator.
     package init(_ head: IndicatorHead, of form: Form, in edition: Edition) {
@@ -76,7 +76,7 @@ package enum PublicRule: Hashable, Sendable {
 
     // MARK: Traits
 
-    private static func isTrait(_ path: String) -> Bool {
+    static func isTrait(_ path: String) -> Bool {
         let names = path.split(separator: ".").map(String.init)
         return names.first == "person" || names.last.map(traitFields.contains) ?? false
     }

@@ -8,12 +8,9 @@ package struct QueryField: Hashable, Sendable {
     package var type: FieldType
     /// Ranges by which the values are grouped; nil if each value is a group.
     package var bucket: FactBucket?
-    package var describesPerson = false
 
-    package var isDate: Bool { type == .day || type == .time }
+    package var isDate: Bool { type == .day }
     package var isSet: Bool { column.storage == .textSet }
-    /// True for a text that senders type. It can name a person, so the feed for analysts has no such column.
-    package var isFreeText: Bool { if case .text = type { column != .sender } else { false } }
     package var scale: UInt8 { if case .decimal(let scale) = type { scale } else { 0 } }
 
     package var isSummable: Bool {
@@ -25,7 +22,7 @@ package struct QueryField: Hashable, Sendable {
 
     package var group: CountPlan.Group {
         if isSet { return .elements(of: column) }
-        return bucket.map { .buckets(of: column, $0, isMoment: type == .time) } ?? .column(column)
+        return bucket.map { .buckets(of: column, $0) } ?? .column(column)
     }
 
     package static let accounted = QueryField(
@@ -86,9 +83,19 @@ package struct QueryField: Hashable, Sendable {
             if field.type == .day || field.type == .time { bucket = .day }
             if case .integer = field.type, field.isAge { bucket = .age }
         }
+        var (column, type) = (column, field.type)
+        if type == .time {
+            let region = kind.factColumns.first { $0.path.field == kind.field(role: .region)?.number }
+            (column.clockRegion, column.storage, type) = (region?.name ?? "", .day, .day)
+        }
         return QueryField(
-            name: name, labels: kind.fieldLabels(at: name) ?? field.labels, column: column, type: field.type,
-            bucket: bucket, describesPerson: whole.placement != .clear || bucket == .age)
+            name: name, labels: kind.fieldLabels(at: name) ?? field.labels, column: column, type: type, bucket: bucket)
+    }
+
+    /// Returns true for a text that senders type, and that no form shows. It can name a person.
+    package func isFreeText(of kind: CardKind, in edition: Edition) -> Bool {
+        guard case .text = type, column != .sender else { return false }
+        return !edition.shows(column, of: kind)
     }
 
     /// Returns the text by which a condition selects a group; empty for cards without the field.
@@ -126,6 +133,17 @@ extension FactColumn {
 
     private static func common(_ name: String, _ storage: Storage) -> FactColumn {
         FactColumn(name: "." + name, path: FieldPath(field: 0), storage: storage)
+    }
+}
+
+extension Edition {
+    /// Returns true if analysts see the values of a column: as a breakdown of a form, or as the part of an article.
+    package func shows(_ column: FactColumn, of kind: CardKind) -> Bool {
+        if column == kind.articleParts || column.name == "articles_part" { return true }
+        return forms.lazy.flatMap(\.indicators).flatMap(\.sources).contains { source in
+            source.kind == kind.code
+                && source.cuts.contains { if case .fact(_, let path) = $0 { path == column.path } else { false } }
+        }
     }
 }
 

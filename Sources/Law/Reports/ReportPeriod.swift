@@ -58,24 +58,13 @@ package struct ReportPeriod: Hashable, Sendable, Comparable {
         }
     }
 
-    /// Reads the period of a zero report, which cannot be the first months of a year. Voters count zero reports by
-    /// their periods, so this function accepts exactly what the first release accepts.
+    /// Reads the period of a zero report, which cannot be the first months of a year.
     package init?(ofZeroReport text: String) {
-        let parts = text.split(separator: "-", omittingEmptySubsequences: false)
-        guard let first = parts.first, first.utf8.count == 4, let year = Self.digits(first) else { return nil }
-        switch parts.count {
-        case 1:
-            self.init(year: year, length: .year, ordinal: 1)
-        case 2 where parts[1].utf8.count == 2:
-            let tail = parts[1]
-            let lengths: [UInt8: Length] = [UInt8(ascii: "Q"): .quarter, UInt8(ascii: "H"): .half]
-            let length = tail.utf8.first.flatMap { lengths[$0] }
-            guard let ordinal = Self.digits(length == nil ? tail : tail.dropFirst()) else { return nil }
-            self.init(year: year, length: length ?? .month, ordinal: ordinal)
-        default:
-            return nil
-        }
+        guard let period = ZeroPeriod(text) else { return nil }
+        self.init(of: period)
     }
+
+    package init(of period: ZeroPeriod) { self.init(year: period.year, first: period.first, months: period.months) }
 
     package var text: String {
         switch months {

@@ -97,6 +97,7 @@ package struct Demo {
             }
         }
         try await centre.withClient { try await closeLoads(counts, $0) }
+        try await nodes[0].withClient { try await openProceedings($0) }
         return DemoWelcome(centre: centre, office: nodes[0], accounts: accounts, today: today)
     }
 
@@ -142,6 +143,26 @@ package struct Demo {
                     return status.derivedPercent == nil
                 }
             }
+        }
+    }
+
+    /// Registers the catalogue's examples of a request and of a claim, so that officers have something to decide.
+    private func openProceedings(_ client: Client) async throws {
+        let edition = try Catalogue.embedded().newest
+        let own = [
+            "event_date": today.text, "doc_date": today.text, "region": Self.office,
+            "sender_subject": "DESK-" + Self.office,
+            "asked_period": String(today.civil.year - 1),
+        ]
+        for proceeding in edition.proceedings where ["REQUEST", "CLAIM"].contains(proceeding.code) {
+            let example = edition.kind(proceeding.opening)?.example ?? ""
+            var card = try JSONSerialization.jsonObject(with: Data(example.utf8)) as? [String: Any] ?? [:]
+            for (name, value) in own where card[name] != nil { card[name] = value }
+            card["settlement"] = nil
+            let file = stage.path("opening.ndjson")
+            try (JSONSerialization.data(withJSONObject: card) + [UInt8(ascii: "\n")]).write(
+                to: URL(fileURLWithPath: file))
+            _ = try await Load.stream(file, count: 1, to: client)
         }
     }
 

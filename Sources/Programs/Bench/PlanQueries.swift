@@ -79,7 +79,7 @@ struct PlanQueries {
         case .sender: cell("sender", isNumber: false, rows)
         case .kind: preconditionFailure("a plan of records counts one kind")
         case .column(let column): cell(column, rows)
-        case .buckets: preconditionFailure("no form groups by ranges")
+        case .buckets, .pairs: preconditionFailure("no form groups by ranges")
         case .elements: "element.code"
         }
     }

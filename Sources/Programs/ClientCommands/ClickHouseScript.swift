@@ -146,11 +146,7 @@ struct ClickHouseScript {
             if let table = pending[name]?.table { insert(table) }
         }
         list(pages.map { ($0.number, "0", 0) })
-        for name in names {
-            replace(pages, in: name)
-            // Any drop makes a recent server delete the replaced files now, instead of minutes later.
-            if hasFormerRows { emit("ALTER TABLE \(Self.live(name)) DROP PARTITION ID '\(Self.unusedPartition)'") }
-        }
+        for name in names { replace(pages, in: name) }
         list(pages)
         (pages, pending) = ([], [:])
     }
@@ -200,6 +196,8 @@ struct ClickHouseScript {
     private mutating func swap(_ name: String, partition: String) {
         let staged = stage(name)
         emit("ALTER TABLE \(Self.live(name)) REPLACE PARTITION ID '\(partition)' FROM \(staged)")
+        // Any drop makes a recent server delete the replaced files now. Until then, a restart could restore their rows.
+        emit("ALTER TABLE \(Self.live(name)) DROP PARTITION ID '\(Self.unusedPartition)'")
         emit("TRUNCATE TABLE \(staged)")
     }
 

@@ -26,12 +26,14 @@ package struct QueryCommand: Command {
     @Option(help: "The date field for --period, month and week. Default: the accounting date.") var date: String?
     @Option(help: "Require a linked card of this kind. --where CR-2.minor=true tests it.") var with: [String] = []
     @Option(help: "Exclude cards with a linked card of this kind.") var without: [String] = []
+    @Option(help: "Link cards only by case, or by person across cases. Default: as report forms do.") var link: String?
     @Option(help: "Group by a field, such as territory, sender, age_group, week or month. Up to three times.")
     var by: [String] = []
     @Option(help: "Sum this field instead of counting cards.") var sum: String?
     @Flag(help: "Count distinct persons instead of cards.") var persons = false
     @Option(help: "Also count this period, and show the change.") var compare: String?
     @Flag(help: "Also show the value per 100,000 inhabitants.") var rate = false
+    @Flag(help: "Also show each row's percentage of the total.") var share = false
     @Option(help: "Sort by value, rate, change or percent, largest first, or by group.") var sort: String?
     @Flag(help: "Sort the smallest first.") var ascending = false
     @Option(help: "Only this many rows, by default those with the largest values.") var top: UInt64?
@@ -65,12 +67,13 @@ package struct QueryCommand: Command {
         }
     }
 
-    private var request: QueryRequest {
+    var request: QueryRequest {
         var request = QueryRequest(kind: kind)
         (request.where, request.period, request.date, request.by) = (conditions, period, date, by)
         (request.with, request.without, request.indicator, request.cut) = (with, without, indicator, cut)
         (request.sum, request.persons, request.compare, request.rate) = (sum, persons, compare, rate)
         (request.sort, request.ascending, request.top) = (sort, ascending, top)
+        (request.link, request.share) = (link, share)
         return request
     }
 
@@ -97,11 +100,12 @@ package struct QueryCommand: Command {
         try await connection.withClient { client in
             repeat {
                 let size = min(limit - all.records.count, Limits.listLinesMost)
-                let before = all.records
+                let before = all
                 all = try await client.ask(
                     .listQueryCards, request,
                     query: words.query + reasons.given + [("after", all.next), ("limit", "\(size)")])
-                all.records = before + all.records
+                all.records = before.records + all.records
+                all.gaps = before.gaps + all.gaps.filter { !before.gaps.contains($0) }
             } while all.next != nil && all.records.count < limit
         }
         all.markIfPartial(in: words.language)

@@ -231,10 +231,11 @@ struct ReportDue: NodeCommand {
     func execute() async throws {
         guard let due: [ReportDueAnswer] = try await fetchAll(.listDueReports, query: [("from", from), ("to", to)])
         else { return }
-        var table = Table(.text("form"), .text("period"), .text("due"), .text("late"), .text("lacks"))
+        var table = Table(.text("form"), .text("period"), .text("due"), .text("late"), .text("lacks"), .text("note"))
         for one in due {
             let late = one.isLate ? "late" : one.isPlacedLate ? "filed late, on \(one.placed ?? "")" : ""
-            table.add(one.form, one.period, one.due, late, one.lacks ?? "")
+            table.add(
+                one.form, one.period, one.due, late, one.lacks ?? "", one.isChanged ? "changed since publication" : "")
         }
         Console.say(table.text)
     }

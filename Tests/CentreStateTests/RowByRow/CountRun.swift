@@ -110,7 +110,7 @@ struct CountRun {
         case .column(let column):
             column.isNumber
                 ? .number(program.register(of: .column(column))) : .text(program.register(of: .column(column)))
-        case .buckets: preconditionFailure("no form groups by ranges")
+        case .buckets, .pairs: preconditionFailure("no form groups by ranges")
         case .elements(let column): .set(program.register(of: .column(column)))
         }
     }

@@ -259,6 +259,21 @@ def check_export(state):
                 state.fail("an export states its caveats", caveat, line)
 
 
+def check_queries(state):
+    centre, year = state.network.centre, str(TODAY.year)
+    figures = centre.get("reports/1-M", period=year)["figures"]
+    form = {one["indicator"]: one["value"] for one in figures if one["territory"] == "KZ"}
+    to_court = {"with": ["CR-3"], "where": ["CR-3.decision=COURT", "CR-3.year=" + year]}
+    for code, request in ("1M.01", {"period": year}), ("1M.03", to_court):
+        if (total := centre.get("query", request | {"kind": "CR-1"})["total"]["value"]) != form[code]:
+            state.fail("a query equals its form", code, (total, form[code]))
+    for kind, other in ("CR-2", "CT-1"), ("CT-1", "CR-2"), ("CR-2", "CR-1"), ("WN-1", "WN-2"):
+        links = [{}, {"with": [other]}, {"without": [other]}]
+        whole, *parts = (centre.get("query", link | {"kind": kind})["total"]["value"] for link in links)
+        if whole != sum(parts):
+            state.fail("a link divides the cards", kind + " " + other, (whole, parts))
+
+
 def check_all_reads(state):
     centre = state.network.centre
     state.network.settle()
@@ -272,6 +287,7 @@ def check_all_reads(state):
         centre.get(path)
     for target in "postgresql", "clickhouse":
         list(centre.pages("feed", database="test", format=target))
+    check_queries(state)
     check_export(state)
     for node in state.network.nodes.values():
         list(node.pages("records", about="true"))

@@ -91,7 +91,7 @@ struct CollectionBookTests {
         var node = node
         node.checks = [
             .init(
-                code: "V906", severity: "E", message: "changed", indicator: "3K.01", territory: "KZ", cut: "",
+                code: "V901", severity: "E", message: "changed", indicator: "3K.01", territory: "KZ", cut: "",
                 expected: 1, found: 2)
         ]
         node.checkedPeriod = "2026-08"
@@ -99,6 +99,6 @@ struct CollectionBookTests {
         let problem = await #expect(throws: ProblemAnswer.self) {
             _ = try await book("CORRUPTION", "2026-Q3", from: changed)
         }
-        #expect(problem?.detail.contains("3-K for 2026-08 breaks rule V906") == true)
+        #expect(problem?.detail.contains("3-K for 2026-08 breaks rule V901") == true)
     }
 }

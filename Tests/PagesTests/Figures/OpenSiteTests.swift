@@ -161,6 +161,6 @@ struct OpenSiteTests {
     }
 
     private static let change = ReportRunAnswer.Check(
-        code: "V906", severity: "E", message: "changed", indicator: "1M.01", territory: "KZ", cut: "", expected: 1,
+        code: "V901", severity: "E", message: "changed", indicator: "1M.01", territory: "KZ", cut: "", expected: 1,
         found: 2)
 }

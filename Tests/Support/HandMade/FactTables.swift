@@ -111,7 +111,7 @@ package struct FactTables: Sendable {
                 case .sender: [.text(row.sender)]
                 case .kind: [.text(row.kind)]
                 case .column(let column): [row.value(column)]
-                case .buckets: preconditionFailure("no form groups by ranges")
+                case .buckets, .pairs: preconditionFailure("no form groups by ranges")
                 case .elements(let column): row.elements(column).map { .text($0) }
                 }
             return keys.flatMap { key in values.map { key + [$0] } }

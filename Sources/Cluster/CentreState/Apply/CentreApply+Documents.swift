@@ -78,7 +78,7 @@ extension CentreApply {
                 isFirstOpening: opens,
                 identity: opens ? id : try placing.identity(of: document, at: entry.at, in: entry.at.packed, by: author)
             ))
-        if opens { try addHanded(document, accepted: accepted) }
+        if opens { try addHanded(document, accepted: accepted, anchor: entry.at.packed) }
         var findings: [Law.Finding] = []
         if !opens {
             findings.append(
@@ -136,7 +136,7 @@ extension CentreApply {
                 at: entry.at, entry: document.entry, content: document.content, record: place.id,
                 anchor: before.opening, isFirstOpening: isFirstOpening,
                 identity: opens ? place.id : try placing.identity(of: document, at: entry.at, in: anchor, by: author)))
-        if isFirstOpening { try addHanded(document, accepted: acceptedDay(entry)) }
+        if isFirstOpening { try addHanded(document, accepted: acceptedDay(entry), anchor: anchor) }
         var added = CentreDocument(entry, document, confirmed: serial)
         added.numbered = try reading.cards(numberedIn: document.entry)
         try PersonalWork(apply: self).closeRewritten(in: added, of: &record)

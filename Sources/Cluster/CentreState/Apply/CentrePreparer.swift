@@ -290,13 +290,16 @@ package struct CentrePreparer: Sendable {
         shown.values = names.values(written, of: kind, naming: documents.numberedCards, in: catalogue)
         let day = kind.documentDay(in: written)
         let earlier = law.nation.senders.earlierDay(day, of: first.entry.sender, accepted: accounted)
+        // A correction of the act's day can make a card late, but not punctual.
+        let opening = documents.count > 1 && !kind.termStarts.isEmpty ? self.shown(of: [first], plan).values : nil
+        let versions = [shown.values, opening].compactMap(\.self)
         var record = DescribedRecord(
             kind: kind, edition: edition,
             judgingEdition: law.edition(judging: kind, on: day ?? accounted, after: edition),
             sender: first.entry.sender, document: document,
             isCounted: documents.contains { $0.entry.act == .register }, isOpened: shown.isOpened,
             isCancelled: shown.isCancelled, accounted: accounted, counted: earlier ?? accounted,
-            isLate: earlier == nil && edition.isLate(kind, values: shown.values, received: accounted),
+            isLate: earlier == nil && versions.contains { edition.isLate(kind, values: $0, received: accounted) },
             accepted: first.stamp,
             values: shown.values, written: shown.values, discrepancies: shown.discrepancies, parties: [], keys: [],
             awaiting: [],

@@ -146,35 +146,3 @@ package struct CentreFacts {
         return cards
     }
 }
-
-/// Cards about persons whose data acts have blocked or destroyed.
-struct ClosedCards {
-    let register: PersonalRegister
-    private let catalogue: Catalogue
-    /// Common id of each record that shares its id with others.
-    private(set) var shared: [RecordID: RecordID] = [:]
-
-    init(store: CentreStore, _ connection: Connection) throws {
-        let law = store.lawInForce.current
-        (register, catalogue) = (law.personal, law.catalogue)
-        let rows = try connection.statement("SELECT DISTINCT high, low, opener FROM shared_id")
-        while try rows.next() {
-            let common = rows.recordID(0)
-            shared[common] = common
-            shared[RecordID(sharing: common, openedBy: rows.text(2))] = common
-        }
-    }
-
-    func contains(_ id: RecordID, of code: String) -> Bool {
-        let common = shared[id]
-        let parts = register.closures(of: common ?? id).flatMap(\.parts)
-        guard !parts.isEmpty else { return false }
-        let kind = catalogue.kind(code, writtenUnder: catalogue.editions.map(\.from))
-        return parts.contains { part in
-            guard part.record == common ?? id, part.slot > 0 else { return false }
-            // An act about a shared id names single entries. Here it closes all records with this id.
-            guard common == nil, let kind else { return true }
-            return part.hidesPerson(of: kind)
-        }
-    }
-}

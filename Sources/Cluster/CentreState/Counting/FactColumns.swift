@@ -119,7 +119,6 @@ final class FactColumns {
 /// so the class is `@unchecked`.
 final class PresentColumns: @unchecked Sendable {
     let columns: FactColumns
-    var hidden = HiddenRecords()
     private let lock = DispatchSemaphore(value: 1)
     /// Position of the log up to which the columns know of all changes.
     private var index: LogIndex = 0

@@ -22,6 +22,19 @@ extension CentreStore {
         }
     }
 
+    /// Runs the plans of a query on one snapshot.
+    ///
+    /// - Returns: the rows of each counted plan, and the ascending anchors of each listed one. `listable` says which of
+    ///   these may be shown.
+    package func query(
+        counting counted: [CountPlan], listing listed: [CountPlan] = []
+    ) throws(StorageError) -> (position: CountPosition, rows: [[CountRow]], records: [[Int64]]) {
+        try columns.read(self) { count, connection in
+            guard try PersonRules.areInForce(connection) else { throw StorageError.derivingPersons }
+            return (try position(connection), try count.answers(counted), try count.records(listed))
+        }
+    }
+
     /// Runs `body` with a count that has columns of its own, so that it does not delay the counts of the present.
     func withCount<Result>(
         from source: FactSource, _ connection: Connection, _ body: (FactCount) throws -> Result
@@ -36,8 +49,6 @@ struct FactCount {
     private let tables: [String: FactTable]
     private let source: FactSource
     private let connection: Connection
-    /// Anchors of the records to leave out, by card kind.
-    var hidden = HiddenRecords.Anchors()
 
     init(_ columns: FactColumns, of tables: [String: FactTable], from source: FactSource, _ connection: Connection) {
         self.columns = columns
@@ -133,7 +144,7 @@ struct FactCount {
             columns.dropAll()
             throw error
         }
-        let selector = RowSelector(columns, tables, hidden: hidden)
+        let selector = RowSelector(columns, tables)
         defer { columns.memory.shrink(to: min(columns.budget / 8, 128 << 20)) }
         for batch in batches {
             try selector.memory.scope { try body(batch, selector.select(batch.filters), selector) }
@@ -219,7 +230,7 @@ extension CountPlan.Group {
         case .territory: FactCell(.territory)
         case .sender: FactCell(.sender)
         case .kind: preconditionFailure("a plan of records counts one kind")
-        case .column(let column), .elements(let column), .buckets(let column, _, _): column.cell
+        case .column(let column), .elements(let column), .buckets(let column, _), .pairs(let column, _): column.cell
         }
     }
 }

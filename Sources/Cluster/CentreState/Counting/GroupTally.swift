@@ -6,21 +6,38 @@ struct GroupTally {
     /// Column whose values divide the rows.
     struct Group {
         var column: CodeColumn
-        /// True if a row counts once for each element of its set.
-        var isByElement = false
+        /// Codes in `values` for each set of the column, as in `ValueCodes.members`. A row counts once for each.
+        var elements: (members: [UInt32], ends: [Int])?
         var values: ValueCodes
         /// Code in `values` for each code of the column, if the group has ranges.
         var buckets: [Int]?
 
         init(_ group: CountPlan.Group, _ column: CodeColumn) {
             (self.column, values) = (column, column.values)
-            if case .elements = group, let elements = values.elements { (isByElement, values) = (true, elements) }
-            guard case .buckets(_, let bucket, let isMoment) = group else { return }
-            let starts = ValueCodes(.integer)
-            let codes = column.values.integers.dropFirst().map { value in
-                starts.insert(bucket.range(holding: isMoment ? FactBucket.day(ofMoment: value) : value).lowerBound)
+            switch (group, values.elements) {
+            case (.elements, let all?): (elements, values) = ((values.members, values.memberEnds), all)
+            case (.pairs(_, let pairs), let all?): select(pairs, among: all)
+            case (.buckets(_, let bucket), _):
+                let starts = ValueCodes(.integer)
+                let codes = values.integers.dropFirst().map { starts.insert(bucket.range(holding: $0).lowerBound) }
+                (values, buckets) = (starts, [0] + codes)
+            default: break
             }
-            (values, buckets) = (starts, [0] + codes)
+        }
+
+        private mutating func select(_ pairs: ArticlePairs, among all: ValueCodes) {
+            let (sets, shown) = (column.values, ValueCodes(.text))
+            let codes = (1..<all.count).map { code in
+                pairs.value(of: all.text(of: code)).map { value in
+                    value.isEmpty ? 0 : Array(value.utf8).withUnsafeBytes { UInt32(shown.insert($0)) }
+                }
+            }
+            var (members, ends): ([UInt32], [Int]) = ([], [0])
+            for (start, end) in zip(sets.memberEnds, sets.memberEnds.dropFirst()) {
+                members += Set(sets.members[start..<end].compactMap { codes[Int($0) - 1] })
+                ends.append(members.count)
+            }
+            (elements, values) = ((members, ends), shown)
         }
     }
 
@@ -111,11 +128,10 @@ struct GroupTally {
                 }
                 continue
             }
-            guard group.isByElement else {
+            guard let (members, ends) = group.elements else {
                 for place in 0..<entries.count { entries[place].key &+= codes[Int(entries[place].row)] &* factor }
                 continue
             }
-            let (members, ends) = (group.column.values.members, group.column.values.memberEnds)
             let total = entries.reduce(0) { $0 + ends[codes[Int($1.row)] + 1] - ends[codes[Int($1.row)]] }
             let divided = memory.buffer(total, of: Entry.self)
             var next = 0

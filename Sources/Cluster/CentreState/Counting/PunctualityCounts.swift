@@ -4,7 +4,7 @@ package import Storage
 
 /// Counts the cards of each sender, and those that came after their term (V006). Also lists them for a check.
 package struct PunctualityCounts {
-    let file: DatabaseFile
+    let store: CentreStore
     let law: CentreLaw
 
     package struct Line: Hashable, Sendable {
@@ -12,6 +12,8 @@ package struct PunctualityCounts {
         package var territory: String
         package var cards = 0
         package var late = 0
+        package var zeroReports = 0
+        package var lateZeroReports = 0
     }
 
     /// Tables of the cards that senders hand in.
@@ -20,36 +22,40 @@ package struct PunctualityCounts {
         return law.tables.values.filter { !others.contains($0.kind) }
     }
 
-    /// Returns the senders with accounted cards in a period, the one with most late cards first.
+    /// Returns the senders with cards or zero reports in a period, the one with most late cards first.
     ///
     /// - Parameter territory: territory that opened the records; nil for all.
     package func list(in period: ReportPeriod, of territory: String?) throws(StorageError) -> [Line] {
-        try file.readDerived { connection in
-            var lines: [[String]: Line] = [:]
-            for table in tables {
-                let rows = try connection.statement(
-                    """
-                    SELECT sender, territory, COUNT(*), SUM(is_late) FROM \(table.name)
-                    WHERE day BETWEEN ?1 AND ?2 AND (?3 IS NULL OR territory = ?3) GROUP BY sender, territory
-                    """)
-                rows.bind(Int64(period.firstDay.number), Int64(period.lastDay.number), territory)
-                while try rows.next() {
-                    let (sender, territory) = (rows.text(0), rows.text(1))
-                    var line = lines[[sender, territory]] ?? Line(sender: sender, territory: territory)
-                    line.cards += Int(rows.integer(2))
-                    line.late += Int(rows.integer(3))
-                    lines[[sender, territory]] = line
-                }
+        let plans = tables.map { table in
+            CountPlan(
+                kind: table.kind, test: .always, accounted: period.days, joins: [], measure: .rows,
+                groups: [.sender, .territory, .column(.isLate)])
+        }
+        var lines: [[String]: Line] = [:]
+        func change(_ sender: String, _ territory: String, _ body: (inout Line) -> Void) {
+            body(&lines[[sender, territory], default: Line(sender: sender, territory: territory)])
+        }
+        for row in try store.count(plans).answers.joined() {
+            guard case .text(let sender) = row.groups[0], case .text(let territory) = row.groups[1] else { continue }
+            change(sender, territory) { line in
+                line.cards += Int(row.value)
+                if row.groups[2] == .integer(1) { line.late += Int(row.value) }
             }
-            return lines.values.sorted { one, other in
-                (other.late, one.territory, one.sender) < (one.late, other.territory, other.sender)
+        }
+        for report in try store.file.read({ try ZeroReportRows(connection: $0).all(in: period.days) }) {
+            change(report.sender, report.territory) { line in
+                line.zeroReports += 1
+                if report.isLate { line.lateZeroReports += 1 }
             }
+        }
+        return lines.values.filter { $0.territory == territory ?? $0.territory }.sorted { one, other in
+            (other.late, one.territory, one.sender) < (one.late, other.territory, other.sender)
         }
     }
 
     /// Returns the anchors of a sender's accounted cards in a period, ascending.
     package func records(of sender: String, in period: ReportPeriod) throws(StorageError) -> [Int64] {
-        try file.readDerived { connection in
+        try store.file.readDerived { connection in
             var anchors: [Int64] = []
             for table in tables {
                 let rows = try connection.statement(

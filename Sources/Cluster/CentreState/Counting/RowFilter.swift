@@ -17,6 +17,8 @@ struct RowFilter: Hashable {
     /// Selects the rows that a join searches.
     init(_ join: FactJoin) { (kind, test, accounted, joins) = (join.kind, join.test, join.accounted, join.joins) }
 
+    init(_ bridge: FactJoin.Bridge) { (kind, test, accounted, joins) = (bridge.kind, bridge.test, nil, []) }
+
     /// The filter without its constants. Filters with equal shapes can run side by side.
     var shape: RowFilter {
         var shape = self
@@ -32,6 +34,10 @@ struct RowFilter: Hashable {
             cells[kind, default: []].formUnion(join.keys.map(\.own) + [days.own].compactMap { $0?.cell })
             cells[join.kind, default: []].formUnion(join.keys.map(\.other) + [days.other].compactMap { $0?.cell })
             RowFilter(join).addCells(to: &cells)
+            cells[kind, default: []].formUnion(join.ownTest.cells)
+            guard let bridge = join.bridge else { continue }
+            cells[bridge.kind, default: []].formUnion([bridge.from.key, bridge.to.key])
+            RowFilter(bridge).addCells(to: &cells)
         }
     }
 }
@@ -67,9 +73,10 @@ extension FactColumn {
 
 extension FactJoin {
     fileprivate var shape: FactJoin {
-        FactJoin(
-            kind: kind, test: test.shape, accounted: nil, keys: keys, later: later, exists: true,
-            joins: joins.map(\.shape), alternatives: alternatives.map(\.shape))
+        var shape = self
+        (shape.test, shape.accounted, shape.exists) = (test.shape, nil, true)
+        (shape.joins, shape.alternatives) = (joins.map(\.shape), alternatives.map(\.shape))
+        return shape
     }
 }
 

@@ -12,7 +12,7 @@ extension RowSelector {
     func prepared(_ joins: [FactJoin], of kind: String, atOnce: Bool) -> LaneTest {
         let join = joins[0]
         var test = LaneTest.matched(joins)
-        if atOnce, join.keys.count == 1, join.later == nil, let keys = keys(of: join, kind) {
+        if atOnce, join.keys.count == 1, join.later == nil, join.bridge == nil, let keys = keys(of: join, kind) {
             let found = memory.zeros(keys.own[0].values.count, of: Lanes.self)
             memory.scope {
                 let others = select(joins.map(RowFilter.init))
@@ -22,6 +22,7 @@ extension RowSelector {
             found[0] = 0
             test = .byCode(keys.own[0], found)
         }
+        if join.ownTest != .always { test = combined([prepared(joins.map(\.ownTest), of: kind), test], isAll: true) }
         let alternatives = join.alternatives.indices.map { place in
             prepared(joins.map { $0.alternatives[place] }, of: kind, atOnce: atOnce)
         }
@@ -31,6 +32,7 @@ extension RowSelector {
     /// Finds the lanes in which each row of a selection has a matching row of the joined kind.
     func match(_ joins: [FactJoin], with own: Selection, of kind: String, into result: StepMemory.Buffer<Lanes>) {
         result.initialize(repeating: 0)
+        if let bridge = joins[0].bridge { return match(joins, over: bridge, with: own, of: kind, into: result) }
         guard let pairing = pair(joins, with: own, of: kind) else { return }
         let others = pairing.others
         guard let later = joins[0].later else {
@@ -48,6 +50,42 @@ extension RowSelector {
             var lanes: Lanes = 0
             latest.forEach(at: Int(pairing.ofOwn[place])) { if $0 > day { lanes |= $1 } }
             result[place] = lanes
+        }
+    }
+
+    /// Few keys have a bridge, so only their rows are looked up in dictionaries.
+    private func match(
+        _ joins: [FactJoin], over bridge: FactJoin.Bridge, with own: Selection, of kind: String,
+        into result: StepMemory.Buffer<Lanes>
+    ) {
+        let (from, to) = (column(bridge.from.key, of: bridge.kind), column(bridge.to.key, of: bridge.kind))
+        guard let keys = keys(of: joins[0], kind), from.values === keys.own[0].values, to.values === from.values else {
+            return
+        }
+        let bridges = select([RowFilter(bridge)])
+        let (isStart, isEnd) = (
+            memory.zeros(from.values.count, of: UInt8.self), memory.zeros(to.values.count, of: Lanes.self)
+        )
+        var ends: [Int: Set<Int>] = [:]
+        for place in 0..<bridges.count {
+            let (start, end) = (from.codes[Int(bridges.rows[place])], to.codes[Int(bridges.rows[place])])
+            guard start != 0, end != 0 else { continue }
+            (isStart[start], isEnd[end]) = (1, joins.allLanes)
+            ends[start, default: []].insert(end)
+        }
+        guard !ends.isEmpty else { return }
+        func second(_ columns: [CodeColumn], _ row: Int) -> Int { columns.count > 1 ? columns[1].codes[row] : 1 }
+        let others = select(joins.map(RowFilter.init), wanted: .byCode(keys.other[0], isEnd))
+        var found: [SIMD2<Int>: Lanes] = [:]
+        for place in 0..<others.count {
+            let row = Int(others.rows[place])
+            let key = SIMD2(keys.other[0].codes[row], second(keys.other, row))
+            if key.y != 0 { found[key, default: 0] |= others.lanes[place] }
+        }
+        let starts = keys.own[0].codes
+        for place in 0..<own.count where isStart[starts[Int(own.rows[place])]] != 0 {
+            let row = Int(own.rows[place])
+            for end in ends[starts[row]] ?? [] { result[place] |= found[SIMD2(end, second(keys.own, row))] ?? 0 }
         }
     }
 

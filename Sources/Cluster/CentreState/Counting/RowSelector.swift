@@ -53,15 +53,13 @@ final class RowSelector {
     let memory: StepMemory
     private let loaded: FactColumns
     private let tables: [String: FactTable]
-    private let hidden: HiddenRecords.Anchors
     /// Columns of persons that this count has made from columns of subjects.
     private var persons: [ObjectIdentifier: CodeColumn] = [:]
 
     /// Share of a column's codes up to which a test counts as selective.
     static let selective = 0.25
 
-    init(_ loaded: FactColumns, _ tables: [String: FactTable], hidden: HiddenRecords.Anchors) {
-        self.hidden = hidden
+    init(_ loaded: FactColumns, _ tables: [String: FactTable]) {
         memory = loaded.memory
         self.loaded = loaded
         self.tables = tables
@@ -110,15 +108,6 @@ final class RowSelector {
                 }
             }
         }
-        if let anchors = hidden.destroyed[kind], let table = tables[kind].flatMap({ loaded.tables[$0.name] }) {
-            let isDestroyed = table.mark(destroyed: anchors)
-            selection.keep { _, row in isDestroyed[row] ? 0 : .max }
-        }
-        if let anchors = hidden.others[kind], let table = tables[kind].flatMap({ loaded.tables[$0.name] }) {
-            let marks = memory.zeros(table.records.count, of: UInt8.self)
-            for anchor in anchors { if let row = table.find(anchor) { marks[row] = 1 } }
-            selection.keep { _, row in marks[row] == 0 ? .max : 0 }
-        }
         return selection
     }
 
@@ -153,7 +142,7 @@ final class RowSelector {
     }
 
     /// - Parameter tests: one test for each lane, all of one shape.
-    private func prepared(_ tests: [FactTest], of kind: String) -> LaneTest {
+    func prepared(_ tests: [FactTest], of kind: String) -> LaneTest {
         let parts = tests[0].parts.indices.map { place in prepared(tests.map { $0.parts[place] }, of: kind) }
         switch tests[0] {
         case .always, .all: return combined(parts, isAll: true)

@@ -38,8 +38,21 @@ struct FactCell: Hashable {
         case .sender: "fact.sender"
         case .name: "fact.name"
         case .subject(let slot): table.slots.contains(slot) ? "fact.subject_\(slot)" : "NULL"
-        case .column(let column): "fact." + column.quotedName
+        case .column(let column):
+            column.clockRegion == nil ? "fact." + column.quotedName : Self.localDay(of: column, in: table)
         }
+    }
+
+    /// Returns the SQL for `RegionTime.day`. The shift by a million days rounds moments before 1970 down, too.
+    private static func localDay(of column: FactColumn, in table: FactTable) -> String {
+        let moment = "fact." + column.quotedName
+        let region = table.columns.first { $0.name == column.clockRegion }.map { "fact." + $0.quotedName } ?? "NULL"
+        let west = RegionTime.west.sorted().map(SQLText.string).joined(separator: ", ")
+        let isAhead = """
+            \(moment) < \(RegionTime.changeOfCountry) AND \(region) NOT IN (\(west))
+            AND (\(region) <> \(SQLText.string(RegionTime.kyzylorda)) OR \(moment) < \(RegionTime.changeOfKyzylorda))
+            """
+        return "(\(moment) + (iif(\(isAhead), 6, 5) + 24000000) * 3600000) / 86400000 - 1000000"
     }
 }
 
@@ -54,15 +67,10 @@ final class TableColumns {
     /// Number of the first rows, whose anchors ascend. `later` has the rows after them.
     private var sorted = 0
     private var later: [Int64: UInt32] = [:]
-    private var isDestroyed: [Bool] = []
-    /// Number of the destroyed records that were looked up, and those of them that had no row.
-    private var destroyedCount = 0
-    private var destroyedWithoutRow: Set<Int64> = []
 
     /// Bytes without those of the columns' values.
     var bytes: Int {
         8 * records.capacity + 16 * later.capacity + 11 * stale.capacity + columns.values.reduce(0) { $0 + $1.bytes }
-            + isDestroyed.capacity
     }
 
     /// Reads further columns for all rows, in one pass over the table.
@@ -119,18 +127,6 @@ final class TableColumns {
                 column.set(select.withBytes(place) { values.insert($0) }, at: row)
             }
         }
-    }
-
-    /// Returns for each row whether its record is destroyed.
-    ///
-    /// - Parameter anchors: must begin with the anchors of the last call.
-    func mark(destroyed anchors: [Int64]) -> [Bool] {
-        for anchor in records[isDestroyed.count...] { isDestroyed.append(destroyedWithoutRow.contains(anchor)) }
-        for anchor in anchors.dropFirst(destroyedCount) {
-            if let row = find(anchor) { isDestroyed[row] = true } else { destroyedWithoutRow.insert(anchor) }
-        }
-        destroyedCount = anchors.count
-        return isDestroyed
     }
 
     func find(_ anchor: Int64) -> Int? {

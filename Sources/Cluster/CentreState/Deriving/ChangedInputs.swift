@@ -102,6 +102,7 @@ struct ChangedInputs: Equatable {
 private struct KindInputs: Equatable {
     var fields: [Field]
     var term: Int?
+    var termStarts: [FieldNumber]?
     var rules: [BoundRule]
     /// Account types that have rules for the kind, with only these rules.
     var accounts: [AccountType]
@@ -111,7 +112,7 @@ private struct KindInputs: Equatable {
     init(_ code: String, in edition: Edition) {
         let kind = edition.kind(code)
         fields = kind?.fields.map(\.withoutTexts) ?? []
-        term = kind?.termWorkingDays
+        (term, termStarts) = (kind?.termWorkingDays, kind?.termStarts)
         rules = kind?.rules ?? []
         accounts = edition.accountTypes.compactMap { type in
             let rules = type.rules.filter { $0.kind == code }

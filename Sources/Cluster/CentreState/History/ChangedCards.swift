@@ -203,7 +203,8 @@ extension CountPlan.Group {
         case .territory: "territory"
         case .sender: "sender"
         case .kind: nil
-        case .column(let column), .elements(let column), .buckets(let column, _, _): column.quotedName
+        case .column(let column), .elements(let column), .buckets(let column, _), .pairs(let column, _):
+            column.quotedName
         }
     }
 }

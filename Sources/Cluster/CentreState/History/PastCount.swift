@@ -85,6 +85,22 @@ extension CentreStore {
         }
     }
 
+    /// Counts at an earlier position, without a comparison. Returns nil if `refusal(of:)` has a reason.
+    package func count(
+        _ plans: [CountPlan], at index: UInt64
+    ) throws(StorageError) -> (position: CountPosition, answers: [[CountRow]])? {
+        try file.readDerived { connection in
+            guard try Self.refusal(of: index, connection) == nil else { return nil }
+            let past = try PastFacts(at: LogIndex(index), connection)
+            let source = FactSource(rows: past.rows, subjects: PastFacts.subjects, position: past.number)
+            return try withCount(from: source, connection) { then in
+                var answers = try then.answers(plans)
+                try duties.answer(plans, then, connection, &answers, at: past)
+                return (try position(connection, at: past), answers)
+            }
+        }
+    }
+
     private static func refusal(of position: UInt64, _ connection: Connection) throws -> PastCount.Refusal? {
         var counters = CentreCounters(connection: connection)
         let (oldest, newest) = (UInt64(try counters.value(PastRows.oldest)), try applied(connection).number)

@@ -7,7 +7,7 @@ import Synchronization
 /// Remembers which sought persons are perhaps the same as others. "Perhaps the same" is never stored, and comparing all
 /// searches of the nation takes too long for a request. So a background job compares them.
 final class SearchPairMemory: Sendable {
-    /// What a transaction can have changed about persons.
+    /// Possible changes to persons in a transaction.
     enum Change: Comparable { case nothing, cards, decisions }
 
     fileprivate struct Comparison {

@@ -1,5 +1,6 @@
 import Accounts
 import Law
+import Records
 import Storage
 import StoreBase
 
@@ -57,8 +58,13 @@ struct FactRows: CentreDuty {
         let row = StoredFactRow(
             record: record, anchor: stored.anchor, table: table, territory: territory, subjects: subjects)
         if try row.isStored(connection, token: apply.numberToken) { return false }
+        // Published breakdowns are counted from the earlier facts.
+        if law.catalogue.level >= 7, law.nation.placed != FiledReports(), try apply.pastRows.isKept {
+            try apply.pastRows.keepFacts(of: row.anchor, in: table)
+        } else {
+            try apply.pastRows.restart()
+        }
         try replace(row, isNew: false)
-        try apply.pastRows.restart()
         return true
     }
 

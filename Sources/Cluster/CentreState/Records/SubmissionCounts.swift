@@ -19,15 +19,17 @@ struct SubmissionCounts {
     private var firstDocuments: [Key: Int64] = [:]
     private var firstZeros: [Key: Int64] = [:]
 
-    /// - Parameter index: index of the proposal; nil while no history is kept.
-    mutating func add(_ document: PreparedDocument, accepted: Day, by index: Int64?) {
+    /// - Parameters:
+    ///   - index: index of the proposal; nil while no history is kept.
+    ///   - lastMonth: last month for which a zero report counts.
+    mutating func add(_ document: PreparedDocument, accepted: Day, by index: Int64?, lastMonth: Int) {
         let entry = document.entry
         if entry.act == .register {
             let key = Key(month: Self.month(of: accepted), sender: entry.sender, kind: entry.kind)
             documents[key, default: 0] += 1
             if documents[key] == 1 { firstDocuments[key] = index }
         } else if entry.act == .zero, let record = document.alone, let period = Self.period(of: record) {
-            for month in Self.months(of: period) {
+            for month in Self.months(of: period) where month <= lastMonth {
                 let key = Key(month: month, sender: entry.sender, kind: entry.kind)
                 zeros[key, default: 0] += 1
                 if zeros[key] == 1 { firstZeros[key] = index }
@@ -36,8 +38,7 @@ struct SubmissionCounts {
     }
 
     private static func period(of record: DescribedRecord) -> ReportPeriod? {
-        guard let field = record.kind.field(path: "period") else { return nil }
-        return record.values.text(field.number).flatMap { ReportPeriod(ofZeroReport: $0) }
+        ZeroPeriod(in: record.values, of: record.kind).map(ReportPeriod.init(of:))
     }
 
     func save(_ connection: Connection) throws {
@@ -78,8 +79,13 @@ struct SubmissionCounts {
 }
 
 extension CentreApply {
-    func addHanded(_ document: PreparedDocument, accepted: Day) throws {
+    func addHanded(_ document: PreparedDocument, accepted: Day, anchor: Int64) throws {
         let index = try pastRows.isKept ? Int64(index.number) : nil
-        handed.add(document, accepted: accepted, by: index)
+        let timesZeros = law.catalogue.level >= 7
+        handed.add(
+            document, accepted: accepted, by: index, lastMonth: timesZeros ? SubmissionCounts.month(of: accepted) : .max
+        )
+        guard timesZeros, document.entry.act == .zero, let record = document.alone else { return }
+        try ZeroReportRows(connection: connection).insert(record, anchor: anchor)
     }
 }

@@ -36,6 +36,7 @@ package struct QueryRequest: PlainRequest, DescribedValue {
     package static let cellsMost = 10_000
     package static let conditionsMost = 32
     package static let groupsMost = 3
+    package static let links = ["case", "person"]
     package static let orders = ["group", "value", "rate", "change", "percent"]
 
     /// Card kind, or a report form if `indicator` is given.
@@ -47,11 +48,14 @@ package struct QueryRequest: PlainRequest, DescribedValue {
     @OptionalMember package var date: String? = nil
     @OptionalMember package var with: [String] = []
     @OptionalMember package var without: [String] = []
+    /// One of `links`. Default: the link that forms use between the two kinds.
+    @OptionalMember package var link: String? = nil
     @OptionalMember package var by: [String] = []
     @OptionalMember package var sum: String? = nil
     @OptionalMember package var persons = false
     @OptionalMember package var compare: String? = nil
     @OptionalMember package var rate = false
+    @OptionalMember package var share = false
     @OptionalMember package var sort: String? = nil
     @OptionalMember package var ascending = false
     @OptionalMember package var top: UInt64? = nil
@@ -64,7 +68,7 @@ package struct QueryRequest: PlainRequest, DescribedValue {
     /// The request without the members that only shape a count.
     package var selection: QueryRequest {
         var plain = QueryRequest(kind: kind)
-        (plain.where, plain.period, plain.date) = (self.where, period, date)
+        (plain.where, plain.period, plain.date, plain.link) = (self.where, period, date, link)
         (plain.with, plain.without, plain.indicator, plain.cut) = (with, without, indicator, cut)
         return plain
     }

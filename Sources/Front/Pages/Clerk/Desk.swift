@@ -133,7 +133,9 @@ struct DeskPanels {
             let nothing: HTML = "<a href=\"\(zero)\">\(visit(Self.nothing))\(about)</a>"
             let name: HTML = "<th scope=\"row\"><b>\(one.kind)</b> \(words.kind(one.kind))</th>"
             let sender: HTML = "<td>\(one.name) <span class=\"hint\">\(one.sender)</span></td>"
-            return "<tr>\(name)\(sender)<td>\(visit.period(one.period))</td><td>\(card) · \(nothing)</td></tr>"
+            let isSigned = visit.catalogue.edition(on: visit.today).kind(one.kind)?.isOwed == true
+            let step: HTML = isSigned ? "\(visit(Self.remind))" : "\(card) · \(nothing)"
+            return "<tr>\(name)\(sender)<td>\(visit.period(one.period))</td><td>\(step)</td></tr>"
         }
         let table = words.table(
             visit(Self.owedCards), [CommonWords.card, CommonWords.sender, Self.period, CommonWords.nextStep], rows)
@@ -169,6 +171,9 @@ extension DeskPanels {
         en: "Outstanding cards", kk: "Әлі тапсырылмаған карточкалар", ru: "Ещё не сданные карточки")
     private static let period = Labels(en: "Period", kk: "Кезең", ru: "Период")
     private static let fillIn = Labels(en: "Fill in", kk: "Толтыру", ru: "Заполнить")
+    private static let remind = Labels(
+        en: "remind the sender, who must sign it", kk: "жіберушіге ескерту: оның қолтаңбасы қажет",
+        ru: "напомнить отправителю: нужна его подпись")
     private static let nothing = Labels(
         en: "send a zero report", kk: "нөлдік есеп", ru: "сдать нулевой отчёт")
     private static let newestRecords = Labels(en: "Latest records", kk: "Соңғы тіркелгендер", ru: "Последние записи")

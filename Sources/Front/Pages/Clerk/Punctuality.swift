@@ -38,7 +38,7 @@ struct Punctuality {
     }
 
     private var table: HTML {
-        let league = SenderLeague(counts ?? [], missing: missing ?? [])
+        let league = SenderRanking(counts ?? [], missing: missing ?? [])
         guard !league.lines.isEmpty else { return "\("<p>\(visit(Self.none))</p>", if: counts != nil)" }
         let names =
             [CommonWords.sender] + (counts == nil ? [] : [Self.cards, Self.late, Self.refused, Self.inTime])
@@ -53,7 +53,7 @@ struct Punctuality {
             """
     }
 
-    private func row(_ line: SenderLeague.Line) -> HTML {
+    private func row(_ line: SenderRanking.Line) -> HTML {
         let words = ClerkWords(visit)
         let name = line.name.isEmpty ? words.sender(line.sender) : line.name + " (" + line.sender + ")"
         let findings: HTML = "<a href=\"\(visit.link(ClerkWords.path("findings", ["body": line.sender])))\">\(name)</a>"

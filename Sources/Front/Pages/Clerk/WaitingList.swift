@@ -69,7 +69,7 @@ extension DeskAnswer.Work {
         case .changedAccounts: "accounts/" + AccountListPage.allChanged
         case .lateBlocks: "personal"
         case .findings: "findings"
-        case .lateForms: "due"
+        case .lateForms, .changedForms: "due"
         case .missingHolidays, .endingLists: "help/editions"
         case .senderCertificates: "senders"
         case .collections: "collections"
@@ -83,7 +83,7 @@ extension DeskAnswer.Work {
         switch self {
         case .lateProceedings, .dueProceedings, .discrepancies, .findings, .lateForms: true
         case .approvals, .persons, .searchPairs, .dividedPersons, .changedAccounts, .lateBlocks, .missingHolidays,
-            .endingLists,
+            .endingLists, .changedForms,
             .senderCertificates, .collections, .territories, .members, .warnings:
             false
         }
@@ -125,6 +125,7 @@ extension DeskAnswer.Work {
                 kk: "Мерзімінде шешім қабылданбаған бұғатталған деректер",
                 ru: "Заблокированные данные без решения в срок")
         case .findings: Labels(en: "Findings of the centre", kk: "Орталықтың ескертпелері", ru: "Замечания центра")
+        case .changedForms: DueDates.changed
         case .lateForms:
             Labels(en: "Overdue report forms", kk: "Мерзімі өткен есеп нысандары", ru: "Просроченные формы отчётов")
         case .missingHolidays:

@@ -75,14 +75,16 @@ private struct FiledForm {
             "public": "true",
         ]
         figures.earlier = try await visit.node.ask(
-            .runReport, names: ["form": key], query: query, as: ReportRunAnswer.self)
+            .runReport, names: ["form": key], query: query, as: ReportRunAnswer.self
+        ).withoutZerosOfMissingData
         figures.readFigures()
         // A quarter of a monthly form is filed as three months.
         var own = ReportPeriod(holding: row.period.firstDay, length: ReportSchedule.length(of: figures.form))
         while own.firstDay <= row.period.lastDay {
             var report = figures.report
             if own != row.period {
-                query["period"] = own.text
+                // Only the filings are read, so the node need not count the part as published.
+                (query["period"], query["public"]) = (own.text, nil)
                 report = try await visit.node.ask(.runReport, names: ["form": key], query: query)
                 try Self.requireSound(report)
             }
@@ -101,12 +103,12 @@ private struct FiledForm {
         }
     }
 
-    /// Throws if the figures break a rule. A filed form also does so if its figures have changed since.
+    /// Throws if the figures break a rule.
     private static func requireSound(_ report: ReportRunAnswer) throws(ProblemAnswer) {
         guard let check = report.checks.first(where: { $0.severity == "E" }) else { return }
         throw refusal(
             "The form \(report.form) for \(report.period) breaks rule \(check.code), so the collection was not made.",
-            remedy: "`esep report run` shows what is wrong. If figures have changed, file a revision.")
+            remedy: "`esep report run` shows what is wrong.")
     }
 
     private static func refusal(_ detail: Sentence, remedy: Sentence) -> ProblemAnswer {

@@ -14,11 +14,14 @@ struct DueDates: Page {
         let counted = rows.filter { $0.lacks == nil }
         let late = counted.filter(\.isLate)
         let coming = counted.filter { !$0.isLate && $0.due >= visit.today.text }
-        let placed = counted.filter { !$0.isLate && $0.due < visit.today.text }
-        let parts = [(Self.late, late), (Self.coming, coming), (Self.placed, placed)].filter { !$0.1.isEmpty }
+        let placed = counted.filter { !$0.isLate && !$0.isChanged && $0.due < visit.today.text }
+        let parts = [
+            (Self.late, late), (Self.changed, rows.filter(\.isChanged)), (Self.coming, coming), (Self.placed, placed),
+        ].filter { !$0.1.isEmpty }
         let tables: [HTML] = parts.enumerated().map { place, part in
+            let isOpen = place == 0 || part.0 == Self.changed
             let name: HTML = "<summary>\(visit(part.0)) (\(part.1.count))</summary>"
-            return "<details\(" open", if: place == 0)>\(name)\(Self.table(part.1, visit))</details>"
+            return "<details\(" open", if: isOpen)>\(name)\(Self.table(part.1, visit))</details>"
         }
         let none: HTML = "<p>\(visit(Self.nothing))</p>"
         let forms: HTML = "<h2>\(visit(FormList.title))</h2>\(none, if: parts.isEmpty)\(tables)"
@@ -53,6 +56,9 @@ struct DueDates: Page {
     private static let title = Labels(en: "Due dates", kk: "Мерзімдер", ru: "Сроки")
     private static let lateForms = Labels(en: "Overdue reports", kk: "Мерзімі өткен нысандар", ru: "Просрочено форм")
     private static let due = Labels(en: "Due", kk: "Мерзімі", ru: "Срок")
+    static let changed = Labels(
+        en: "Published reports whose data have changed", kk: "Деректері өзгерген жарияланған нысандар",
+        ru: "Размещённые формы, данные которых изменились")
     private static let late = Labels(en: "Late", kk: "Мерзімі өткен", ru: "Просрочено")
     private static let coming = Labels(en: "Upcoming", kk: "Алдағы", ru: "Предстоит")
     private static let placed = Labels(en: "Published", kk: "Орналастырылған", ru: "Размещено")

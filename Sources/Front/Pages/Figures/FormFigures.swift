@@ -117,9 +117,17 @@ struct FormFigures: Sendable {
     /// whose change in percent misleads.
     func change(_ head: IndicatorHead, _ territory: String) -> Amount? {
         guard head.nature != .share, head.nature != .mean, let value = value(head.code, territory),
-            let before = valueBefore(head.code, territory), hasPercent(head.code, of: before)
+            let before = valueBefore(head.code, territory), hasPercent(head.code, of: before),
+            territory != whole || !territories.contains(where: { isInOnePeriod(head.code, $0) })
         else { return nil }
         return value.change(since: before)
+    }
+
+    /// Returns true if a territory adds to the whole in one year, and has a dash in the other.
+    private func isInOnePeriod(_ indicator: String, _ territory: String) -> Bool {
+        let (now, before) = (value(indicator, territory), valueBefore(indicator, territory))
+        let isListed = earlier?.figures.contains { $0.territory == territory } == true
+        return isListed && (now == nil) != (before == nil) && (now ?? before)?.unscaled != 0
     }
 
     /// Returns the parts of the chosen figure in one breakdown, for the whole.
@@ -127,7 +135,7 @@ struct FormFigures: Sendable {
         report.parts.filter { $0.cut == cut && $0.figure.indicator == chosen.code && $0.figure.territory == whole }
     }
 
-    /// First error in the figures. It can also mean that they have changed since they were placed.
+    /// First error in the figures.
     var error: ReportRunAnswer.Check? { report.checks.first { $0.severity == "E" } }
 
     /// Codes of the territories that have not sent all documents of the period.

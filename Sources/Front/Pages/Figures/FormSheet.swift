@@ -108,8 +108,10 @@ package struct FormSheet {
             en: "Recalculated with the data of \(moment), log position \(position).",
             kk: "\(moment) кезіндегі деректер бойынша қайта есептелді, журналдағы орны: \(position).",
             ru: "Пересчитано по данным на \(moment), позиция журнала \(position).")
+        let isChanged = figures.report.sincePublication == nil && figures.report.checks.contains(where: \.isChange)
         let plain =
-            [periods.isEmpty ? view.placed : ""] + view.gaps(most: .max)
+            [periods.isEmpty ? view.placed : "", isChanged ? visit(FormView.differsFromPublished) + "." : ""]
+            + view.gaps(most: .max)
             + [
                 view.undecided, figures.report.recount == nil ? "" : visit(again),
                 lacksYearBefore ? visit(Self.noYearBefore) : "",

@@ -4,7 +4,7 @@ import Reports
 
 /// Sentences above the figures: whether they are official, complete and free of contradictions.
 extension FormView {
-    var notes: [HTML] { errors + [placing] + completeness + [isPublic ? publicRule : questions] }
+    var notes: [HTML] { errors + [placing, changes] + completeness + [isPublic ? publicRule : questions] }
 
     private static func note(_ kind: String, _ text: HTML) -> HTML {
         "<p\(" class=\"\(kind)\"", if: !kind.isEmpty)>\(text)</p>"
@@ -46,6 +46,18 @@ extension FormView {
         let kind = figures.report.placed.isEmpty ? "warn" : ""
         return "\(Self.note(kind, "\(placed)"), if: !placed.isEmpty)"
     }
+
+    /// Tells officers that they see other figures than the public does.
+    private var changes: HTML {
+        let indicators = Set(figures.report.checks.filter(\.isChange).map(\.indicator)).sorted()
+        guard !isPublic, !indicators.isEmpty else { return .empty }
+        return Self.note("warn", "\(visit(Self.differsFromPublished)): \(short(indicators)). <code>V906</code>")
+    }
+
+    static let differsFromPublished = Labels(
+        en: "These figures differ from the published ones, which stay public until a revision",
+        kk: "Осы сандар жарияланған сандардан өзгеше, олар қайта қаралғанша жария болып қалады",
+        ru: "Эти цифры отличаются от размещённых, которые остаются в открытом доступе до пересмотра")
 
     /// Says by which act the form was placed, or that it is not placed; empty if its period is not over.
     var placed: String {

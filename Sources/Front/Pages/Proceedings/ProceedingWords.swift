@@ -100,7 +100,8 @@ struct ForeseenPapers {
                     }
                 }
             }
-            hasLetter = hasLetter || !letters.isEmpty
+            // The letter about released figures is the answer itself.
+            hasLetter = hasLetter || !letters.isEmpty && !(hasAnswer && step.answer?.content == .figures)
         }
     }
 }

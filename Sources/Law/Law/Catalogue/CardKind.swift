@@ -4,8 +4,10 @@ package final class CardKind: Sendable {
     package let labels: Labels
     /// Envelope fields first, then own fields; each group ascending.
     package let fields: [Field]
-    /// The term for submitting the card, in working days after the day of the document (V006).
+    /// The term for submitting the card, in working days after the reported act (V006).
     package let termWorkingDays: Int
+    /// Fields with the day of that act. The first one that a card states counts, or else the day of the document.
+    package let termStarts: [FieldNumber]
     /// True if only a sender with a certificate and a duty to send this card may submit it (V811).
     package let isOwed: Bool
     /// Fields with the first and last day of the month, quarter, half-year or year that the card is about (V808).
@@ -17,6 +19,8 @@ package final class CardKind: Sendable {
     /// A valid document of this kind: one line of JSON.
     package let example: String
     package let factColumns: [FactColumn]
+    /// Fact column that keeps each article with its part, as `CC-188/3` or `CC-190/`. Nil below level 7.
+    package let articleParts: FactColumn?
     /// Fields computed from other fields, in ascending order of numbers.
     let computedFields: [Field]
     /// Fields that the program fills in where a card leaves them out, with their formulas.
@@ -50,8 +54,10 @@ package final class CardKind: Sendable {
     package init(
         code: String, labels: Labels, fields: [Field], termWorkingDays: Int, dictionary: [UInt8],
         rules: [BoundRule], example: String, limitRules: [FieldNumber: String] = [:], isOwed: Bool = false,
-        periodFields: (first: FieldNumber, last: FieldNumber)? = nil
+        periodFields: (first: FieldNumber, last: FieldNumber)? = nil, termStarts: [FieldNumber] = [],
+        pairsParts: Bool = false
     ) {
+        self.termStarts = termStarts
         self.periodFields = periodFields
         self.isOwed = isOwed
         self.limitRules = limitRules
@@ -67,7 +73,8 @@ package final class CardKind: Sendable {
         self.dictionary = dictionary
         self.rules = rules
         self.example = example
-        factColumns = FactColumn.columns(of: fields)
+        articleParts = pairsParts ? FactColumn.articleParts(among: fields) : nil
+        factColumns = FactColumn.columns(of: fields) + [articleParts].compactMap(\.self)
         names = ByteTable(keys: fields.map(\.path))
         let greatest = fields.reduce(0) { max($0, Int($1.number)) }
         var byNumber = [Int16](repeating: -1, count: greatest + 1)
@@ -179,6 +186,9 @@ package struct FactColumn: Hashable, Sendable {
     package var name: String
     package var path: FieldPath
     package var storage: Storage
+    /// Name of the column with the region, if this column reads stored moments as that region's days. Empty if
+    /// the kind has no such column.
+    package var clockRegion: String?
 
     package init(name: String, path: FieldPath, storage: Storage) {
         self.name = name

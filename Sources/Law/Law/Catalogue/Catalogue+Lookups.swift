@@ -63,7 +63,8 @@ extension Catalogue {
         }
         return CardKind(
             code: code, labels: last.labels, fields: fields + dropped, termWorkingDays: last.termWorkingDays,
-            dictionary: last.dictionary, rules: last.rules, example: last.example)
+            dictionary: last.dictionary, rules: last.rules, example: last.example, termStarts: last.termStarts,
+            pairsParts: last.articleParts != nil)
     }
 
     /// Returns the words of a finding by the rule that was in force on a day.

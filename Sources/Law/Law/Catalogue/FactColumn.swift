@@ -20,6 +20,14 @@ extension FactColumn {
         return columns
     }
 
+    static func articleParts(among fields: [Field]) -> FactColumn? {
+        guard let path = CitationPath(among: fields), let set = fields.first(where: { $0.number == path.set }),
+            set.isFact, set.members.contains(where: { $0.number == path.part && $0.isFact })
+        else { return nil }
+        return FactColumn(
+            name: columnName(set.path) + "_code_part", path: FieldPath(field: path.set), storage: .textSet)
+    }
+
     private static func columnName(_ path: String) -> String {
         String(decoding: path.utf8.map { $0 == UInt8(ascii: ".") || $0 == UInt8(ascii: "-") ? 95 : $0 }, as: UTF8.self)
     }
@@ -46,13 +54,29 @@ extension CardKind {
     package func facts(of values: Values) -> [FactValue] {
         factColumns.map { column in
             if column.storage == .textSet {
-                var words = column.path.values(in: values).map(FactColumn.word)
+                var words =
+                    column.path == articleParts?.path
+                    ? citationPath?.pairs(in: values) ?? [] : column.path.values(in: values).map(FactColumn.word)
                 if words.count > 1 {
                     words = Set(words).sorted { Array($0.utf8).lexicographicallyPrecedes(Array($1.utf8)) }
                 }
                 return words.isEmpty ? .absent : .text("," + words.joined(separator: ",") + ",")
             }
             return values.first(column.path.field).map(FactColumn.fact) ?? .absent
+        }
+    }
+}
+
+extension CitationPath {
+    /// Returns the elements of `CardKind.articleParts`. A comma separates several parts of one article.
+    fileprivate func pairs(in values: Values) -> [String] {
+        values[set].flatMap { element -> [String] in
+            guard case .group(let members) = element.value, let article = members.first(where: { $0.field == code })
+            else { return [] }
+            let parts = members.first { $0.field == part }.map { FactColumn.word($0.value) } ?? ""
+            return parts.split(separator: ",", omittingEmptySubsequences: false).map {
+                FactColumn.word(article.value) + "/" + $0
+            }
         }
     }
 }

@@ -43,6 +43,8 @@ package struct Proceeding: Hashable, Sendable {
         package var needsSecondOfficer: Bool
         /// True if the step is possible only until the last day of the state before.
         package var mustBeInTerm: Bool
+        /// True if `until` counts from the deadline before the step, instead of from the day of the step.
+        package var extendsDeadline = false
         package var answer: Answer?
         /// Paths of fields that the opening card has, too. If a new step has a value there, it must be the same one.
         package var same: [String]

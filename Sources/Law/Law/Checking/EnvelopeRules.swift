@@ -6,6 +6,7 @@ extension DocumentCheck {
             senderDuty(values, &problems)
         }
         calendarPeriod(values, &problems)
+        if act == .zero, edition.level >= 7 { zeroPeriod(values, &problems) }
         if canonical != nil { documentID(values, &problems) }
         clearTexts(values, &problems)
         if canonical != nil { receivedInTerm(values, &problems) }
@@ -116,12 +117,33 @@ extension DocumentCheck {
 
     private func path(_ number: FieldNumber) -> String { plan.kind.field(number)?.path ?? "" }
 
+    /// V808: zero report that does not meet the duty for its whole period.
+    private func zeroPeriod(_ values: Values, _ problems: inout [Problem]) {
+        let isStated = plan.kind.field(path: ZeroPeriod.path).flatMap { values.text($0.number) } != nil
+        guard isStated, ZeroPeriod(in: values, of: plan.kind).map({ $0.lastMonth > context.today }) ?? true else {
+            return
+        }
+        var problem = edition.problem("V808", path: ZeroPeriod.path, severity: .warning)
+        problem.message = Labels(
+            en: "a zero report counts only for calendar months that have begun",
+            kk: "нөлдік есеп тек басталған күнтізбелік айлар үшін саналады",
+            ru: "нулевой отчёт засчитывается только за уже начавшиеся календарные месяцы")
+        problem.remedy = Labels(
+            en: "send it again at the end of the period, written as 2026-03 or 2026-Q1",
+            kk: "кезең соңында қайта жіберіңіз; кезеңді 2026-03 не 2026-Q1 түрінде жазыңыз",
+            ru: "отправьте его снова в конце периода, указав период как 2026-03 или 2026-Q1")
+        problems.append(problem)
+    }
+
     /// V006: document received after its term. It is accepted, and the mark stays for ever.
     private func receivedInTerm(_ values: Values, _ problems: inout [Problem]) {
-        guard edition.isLate(plan.kind, written: documentDay, received: context.today),
+        // A correction or a cancellation is an act of its own.
+        let start =
+            [.new, .zero].contains(act) ? edition.termStart(of: plan.kind, values: values, isZero: act == .zero) : nil
+        guard edition.isLate(plan.kind, since: start?.day ?? documentDay, received: context.today),
             !context.isOfEarlierRegister(values.text(plan.envelope.sender) ?? "", documentDay)
         else { return }
-        problems.append(edition.problem(Edition.lateCode, path: "doc_date"))
+        problems.append(edition.problem(Edition.lateCode, path: start.map { path($0.field) } ?? "doc_date"))
     }
 
     /// V007: region outside the jurisdiction of the node. A node of a body without a region accepts documents of the

@@ -56,7 +56,8 @@ struct EditionLoader {
                     code: part.code, labels: part.labels, fields: part.fields, termWorkingDays: part.term,
                     dictionary: words, rules: rules, example: example,
                     limitRules: try ruleLoader.limits(of: part.code, part.resolver), isOwed: part.isOwed,
-                    periodFields: part.periodFields))
+                    periodFields: part.periodFields, termStarts: try termStarts(of: part.code, among: part.fields),
+                    pairsParts: try statedLevel() ?? 0 >= 7))
         }
         var types: [AccountType] = []
         let accountLoader = AccountLoader(resolvers: resolvers, readsLater: readsLater)
@@ -84,6 +85,15 @@ struct EditionLoader {
         try ProceedingProof(edition: edition, files: proceedingFiles).require()
         try proveNation(edition)
         return edition
+    }
+
+    /// Skips fields that the kind lacks: an enacted edition can replace a card's file and inherit the envelope.
+    /// A sealed day is skipped, too, because its destruction would change statistics.
+    private func termStarts(of kind: String, among fields: [Field]) throws(CatalogueDefect) -> [FieldNumber] {
+        let listed = try root("envelope.json").member("term_starts")?.members().first { $0.name == kind }
+        var paths: [String] = []
+        for cell in try listed?.value.elements() ?? [] { paths.append(try cell.text()) }
+        return paths.compactMap { path in fields.first { $0.path == path && $0.placement == .clear }?.number }
     }
 
     private func statedLevel() throws(CatalogueDefect) -> Int? {

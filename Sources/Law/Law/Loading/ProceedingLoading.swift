@@ -108,6 +108,7 @@ struct ProceedingLoader {
             until: try cell.member("until").map { cell throws(CatalogueDefect) in try own.operand(cell) },
             reminder: Int(try cell.member("remind")?.integer() ?? 0), roles: roles, place: known,
             needsSecondOfficer: cell.flag("second"), mustBeInTerm: cell.flag("in_term"),
+            extendsDeadline: cell.flag("from_deadline"),
             answer: try answer(cell, own, opening), same: same, needs: try needs(cell, own, opening))
     }
 

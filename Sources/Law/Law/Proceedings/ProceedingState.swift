@@ -171,7 +171,8 @@ extension Proceeding {
             current.steps.append(taken)
             if decidesOnlyValidity(taken, leadingTo: state, &current, edition) { continue }
             (current.state, current.decision) = (state, taken)
-            current.until = step.until?.day(over: taken.values, in: context(taken, edition))
+            let start = step.extendsDeadline ? current.until : nil
+            current.until = step.until?.day(over: taken.values, in: context(taken, edition, from: start))
             current.reminder = step.reminder
         }
         current.idle += left.map { .init(card: $0, reason: .outOfOrder) }
@@ -244,8 +245,8 @@ extension Proceeding {
         return self.state(code)?.follows.contains(state.code) ?? false
     }
 
-    private func context(_ card: ProceedingCard, _ edition: Edition) -> ConditionContext {
-        var context = ConditionContext(edition: edition, received: card.accepted)
+    private func context(_ card: ProceedingCard, _ edition: Edition, from start: Day? = nil) -> ConditionContext {
+        var context = ConditionContext(edition: edition, received: start ?? card.accepted)
         context.isOfTerm = true
         return context
     }

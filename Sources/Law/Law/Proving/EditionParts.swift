@@ -48,7 +48,9 @@ struct EditionParts {
     private mutating func addKinds(of edition: Edition) {
         for kind in edition.kinds {
             let (name, file) = ("card kind \(kind.code)", kind.code + ".json")
-            add(name, in: file, [kind.labels, kind.termWorkingDays, edition.endedKinds[kind.code]] as [AnyHashable])
+            add(
+                name, in: file,
+                [kind.labels, kind.termWorkingDays, kind.termStarts, edition.endedKinds[kind.code]] as [AnyHashable])
             for field in kind.fields {
                 add("field \(field.path) of \(kind.code)", in: file, of: name, field)
                 for member in field.members {

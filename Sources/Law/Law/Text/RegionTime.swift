@@ -1,12 +1,12 @@
 /// Days by the clocks of Kazakhstan's regions. The whole country has been at UTC+5 since 1 March 2024. Until then, only
 /// the western regions were, and from 21 December 2018 also Kyzylorda Region (tz database). The others were at UTC+6.
 package enum RegionTime {
-    private static let west: Set = ["KZ-15", "KZ-23", "KZ-27", "KZ-47"]
-    private static let kyzylorda = "KZ-43"
+    package static let west: Set = ["KZ-15", "KZ-23", "KZ-27", "KZ-47"]
+    package static let kyzylorda = "KZ-43"
     private static let hour: Int64 = 3_600_000
     // At midnight, clocks went back by an hour.
-    private static let changeOfKyzylorda = firstMoment(Day(year: 2018, month: 12, day: 21)) - hour
-    private static let changeOfCountry = firstMoment(Day(year: 2024, month: 3, day: 1)) - hour
+    package static let changeOfKyzylorda = firstMoment(Day(year: 2018, month: 12, day: 21)) - hour
+    package static let changeOfCountry = firstMoment(Day(year: 2024, month: 3, day: 1)) - hour
 
     private static func firstMoment(_ day: Day) -> Int64 { Int64(day.firstMillisecond) }
 

@@ -17,7 +17,7 @@ struct GenerateCommand: Command {
 
             Articles occur as often as in the territory's offences of a real year, and severities as often as in the \
             country. Without --from, the events lie in the last 60 days, and most cards are written on the last \
-            working day, so that they arrive before their deadlines.
+            working day. Cards about earlier acts are marked as late.
 
             --beside creates a folder for data that does not fit into the NDJSON output. The first sender of each kind \
             signs its documents, with the certificate and key in senders/. control.txt contains the control totals. \

@@ -172,9 +172,10 @@ struct SenderMissing: NodeCommand {
 
 struct SenderLeague: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "league", abstract: "Count the cards of each sender, with late and refused ones.",
+        commandName: "league", abstract: "Rank senders by late and missing cards, the worst first.",
         discussion: """
-            Refused cards are those that the sender's own API client submitted. They are counted by month.
+            Refused cards are those that the sender's own API client submitted. They are counted by month. \
+            The share on time covers all territories of a sender, with its zero reports and missing cards.
 
               esep sender league --period 2026-11 --data centre-1
             """)
@@ -187,10 +188,13 @@ struct SenderLeague: NodeCommand {
         let query: [(String, String?)] = [("period", period), ("territory", territory)]
         guard let counts: [PunctualityAnswer] = try await fetchAll(.listPunctuality, query: query) else { return }
         var table = Table(
-            .text("sender"), .text("name"), .text("territory"), .number("cards"), .number("late"), .number("refused"))
+            .text("sender"), .text("name"), .text("territory"), .number("cards"), .number("late"), .number("refused"),
+            .number("zero reports"), .number("missing"), .number("on time, %"))
+        let shares = Dictionary(uniqueKeysWithValues: SenderRanking(counts).lines.map { ($0.sender, $0.inTime) })
         for one in counts {
             table.add(
-                one.sender, one.name, one.territory, String(one.cards), String(one.late), String(one.refused))
+                one.sender, one.name, one.territory, String(one.cards), String(one.late), String(one.refused),
+                String(one.zeroReports), String(one.missing), String(shares[one.sender] ?? 0))
         }
         Console.say(table.text)
     }

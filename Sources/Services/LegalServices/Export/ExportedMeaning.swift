@@ -5,7 +5,7 @@ import Law
 import NodeBase
 import Records
 
-/// What the cluster knows about an exported record beyond its card.
+/// Decisions and conflicts that determine the meaning of an exported card.
 struct ExportedMeaning {
     let stored: StoredRecord
     let record: ReadRecord

@@ -93,15 +93,36 @@ package struct FindingOperations {
         let territory = try call.caller.territory(asking: call.query["territory"])
         _ = try await acts.vouched(.cards)
         let senders = law.current.senders
-        let lines = try NodeError.translated(store.punctuality.list(in: period, of: territory))
+        let lines = try await withTaskExecutorPreference(ReportOperations.counts) { () throws(NodeError) in
+            try await countCards(in: period, of: territory)
+        }
         func name(_ sender: String) -> String { senders.sender(sender)?.name ?? "" }
         var counts = lines.map { line in
-            PunctualityAnswer(
+            var count = PunctualityAnswer(
                 territory: line.territory, sender: line.sender, name: name(line.sender), cards: UInt64(line.cards),
                 late: UInt64(line.late))
+            (count.zeroReports, count.lateZeroReports) = (UInt64(line.zeroReports), UInt64(line.lateZeroReports))
+            return count
         }
         overview.reports.addRefused(to: &counts, in: period, of: territory, name: name)
-        return .list(counts)
+        var bySender = Dictionary(grouping: counts, by: \.sender)
+        for duty in try NodeError.translated(store.duties.missing(in: period))
+        where duty.period.lastDay < SystemClock.today && duty.territory == territory ?? duty.territory {
+            var own = bySender[duty.sender] ?? []
+            let place = own.firstIndex { $0.territory == duty.territory || duty.territory.isEmpty } ?? own.count
+            if place == own.count {
+                own.append(.init(territory: duty.territory, sender: duty.sender, name: duty.name, cards: 0, late: 0))
+            }
+            own[place].missing += 1
+            bySender[duty.sender] = own
+        }
+        return .list(SenderRanking(bySender.values.flatMap(\.self)).lines.flatMap { bySender[$0.sender] ?? [] })
+    }
+
+    private func countCards(in period: ReportPeriod, of territory: String?) async throws(NodeError)
+        -> [PunctualityCounts.Line]
+    {
+        try NodeError.translated(store.punctuality.list(in: period, of: territory))
     }
 
     /// Lists errors first: damaged values, then those of national rules. Warnings of national rules follow, then

@@ -14,14 +14,14 @@ struct AskedFigures {
     /// Nil for whole figures, which are always by territory.
     let cut: IndicatorHead.Cut?
 
-    /// Reason why a request cannot be answered, whatever the data are.
+    /// Reason why no form answers a request, whatever the data are.
     struct Gap: Error {
         var reason: Labels
 
         static let remedy = Labels(
-            en: "Correct the request, or return it to be completed.",
-            kk: "Сұрау салуды түзетіңіз немесе толықтыруға қайтарыңыз.",
-            ru: "Исправьте запрос или верните его на доработку.")
+            en: "Enclose a query’s result with the field query, or return the request to be completed.",
+            kk: "query өрісі арқылы сұрау нәтижесін қоса беріңіз немесе сұрау салуды толықтыруға қайтарыңыз.",
+            ru: "Приложите результат конструктора запросов в поле query или верните запрос на доработку.")
     }
 
     /// - Throws: `Gap` if no data could answer the request.
@@ -128,6 +128,12 @@ extension FoundProceeding {
         guard answers.contains(where: { $0.content == .figures && $0.condition.holds(over: step, in: context) }) else {
             return nil
         }
+        let isOverruled = step.text(at: "overruled", of: kind) != nil
+        if let query = step.text(at: EnclosedQuery.field, of: kind) {
+            return EnclosedQuery.problem(of: query, isOverruled: isOverruled, in: catalogue, today: today)
+        }
+        // The officer attaches figures of their own. Earlier levels have no letter for that.
+        if isOverruled, catalogue.level >= 7 { return nil }
         do throws(AskedFigures.Gap) {
             _ = try AskedFigures(opening, in: catalogue, language: .en)
             return nil

@@ -95,6 +95,8 @@ package struct ReleaseGate {
     /// Query that gives the answer. It is complete before the journal says that the answer was released.
     private enum Question {
         case figures(AskedFigures)
+        /// Nil if the officer attaches the figures.
+        case enclosure(EnclosedQuery?)
         /// Accounts of these types; of all types if there are none.
         case accounts(SubjectQuery, of: AskedPerson, types: [String])
     }
@@ -104,9 +106,14 @@ package struct ReleaseGate {
     ) throws(NodeError) -> Question {
         switch content {
         case .figures:
+            let step = found.record(of: found.state.last)
+            if let query = step.values.text(at: EnclosedQuery.field, of: step.kind) {
+                return .enclosure(try EnclosedQuery(query, in: law.catalogue, today: today))
+            }
             do throws(AskedFigures.Gap) {
                 return .figures(try AskedFigures(found.opening, in: law.catalogue, language: language))
             } catch {
+                if step.values.text(at: "overruled", of: step.kind) != nil { return .enclosure(nil) }
                 throw NodeError(
                     .refused, Sentence(error.reason[language]), remedy: Sentence(AskedFigures.Gap.remedy[language]))
             }
@@ -145,6 +152,10 @@ package struct ReleaseGate {
             let released = ReleasedFigures(report: report.withoutZerosOfMissingData, asked: asked)
             let content = ReleasedFigures(report: report, asked: asked).content
             return ReleaseAnswer(text: released.text, position: report.position, content: content.json)
+        case .enclosure(let query?): return try await query.answer(queries, language)
+        case .enclosure(nil):
+            return ReleaseAnswer(
+                text: EnclosedQuery.reference[language], position: try position(), content: .object([]))
         case .accounts(let query, let person, let types):
             let refused = try persons.acts.refusedTerritories()
             var answer = try await accounts(query, of: person, types: types, language, caller)

@@ -78,7 +78,9 @@ struct ReleasedFigures {
         }
     }
 
-    private func plain(_ value: JSONValue) -> String {
+    private func plain(_ value: JSONValue) -> String { Self.plain(value, language) }
+
+    static func plain(_ value: JSONValue, _ language: Language) -> String {
         switch value {
         case .integer(let number): String(number)
         case .number(let text): language == .en ? text : text.replacing(".", with: ",")

@@ -10,10 +10,9 @@ struct QueryFields {
     let all: [QueryField]
     /// False for a role that can open no record. It gets the columns of the feed, at their precision.
     let seesPersons: Bool
-    let isList: Bool
 
     init(
-        _ code: String, date: String? = nil, in catalogue: Catalogue, on day: Day, seesPersons: Bool, isList: Bool
+        _ code: String, date: String? = nil, in catalogue: Catalogue, on day: Day, seesPersons: Bool
     ) throws(NodeError) {
         let found = catalogue.find(on: day) { edition in
             (edition.kind(code) ?? edition.kind(WrittenNumbers.printed(code))).map { ($0, edition) }
@@ -21,7 +20,7 @@ struct QueryFields {
         guard let found else { throw .unknown(code, for: "kind", among: catalogue.allKinds.map(\.code)) }
         (kind, edition) = found
         all = QueryField.all(of: kind, date: date)
-        (self.seesPersons, self.isList) = (seesPersons, isList)
+        self.seesPersons = seesPersons
     }
 
     /// - Parameter member: member of the request that names the field.
@@ -39,58 +38,27 @@ struct QueryFields {
             }
             throw .unknown(name, for: member, among: all.filter(fits).map(\.name))
         }
-        guard seesPersons || !(field.isFreeText || (isList && field.describesPerson)) else {
+        guard seesPersons || !field.isFreeText(of: kind, in: edition) else {
             throw .revealsPerson(name, field: member)
         }
         return field
-    }
-
-    /// Returns the joins that require or exclude a card of another kind: by reference, or else by case number.
-    func joins(to other: QueryFields, test: FactTest, exists: Bool) throws(NodeError) -> [FactJoin] {
-        func join(_ key: FactJoin.Key, _ test: FactTest) -> FactJoin {
-            FactJoin(kind: other.kind.code, test: test, accounted: nil, keys: [key], exists: exists)
-        }
-        let (inward, outward) = (other.references(to: kind), references(to: other.kind))
-        var joins = inward.map { join(.reference(other: $0), test) }
-        joins += outward.map { join(.columns(own: $0, other: .cardName), test) }
-        if outward.isEmpty, kind.code != other.kind.code, let own = caseNumber, let linked = other.caseNumber,
-            !inward.contains(where: { other.kind.field($0.path.field)?.requirement == .required })
-        {
-            joins.append(join(.columns(own: own, other: linked), .all([test] + inward.map { .not(.present($0)) })))
-        }
-        guard var first = joins.first else {
-            throw NodeError(
-                .invalid, "No field links \(kind.code) to \(other.kind.code). Nothing was counted.",
-                remedy: "Choose another card kind.", field: exists ? "with" : "without")
-        }
-        first.alternatives = Array(joins.dropFirst())
-        return exists ? [first] : joins
-    }
-
-    private func references(to other: CardKind) -> [FactColumn] {
-        kind.factColumns.filter { column in
-            guard column.storage == .text, case .reference(let kinds)? = kind.field(column.path.field)?.type else {
-                return false
-            }
-            return kinds.contains(other.code)
-        }
-    }
-
-    private var caseNumber: FactColumn? {
-        kind.factColumns.first { $0.path.field == kind.field(role: .caseNumber)?.number }
     }
 }
 
 extension NodeError {
     /// Returns the error for an unknown name, with the most similar valid ones.
-    static func unknown(_ name: String, for field: String, among known: [String], first: [String] = []) -> NodeError {
+    static func unknown(
+        _ name: String, for field: String, among known: [String], first: [String] = [],
+        label: (String) -> String = { $0 }
+    ) -> NodeError {
         guard !known.isEmpty else {
             return NodeError(.invalid, "\(name) is not valid for \(field). Nothing was counted.", field: field)
         }
         let nearest = first + NearestName.ranked(for: name, among: known).filter { !first.contains($0) }
         return NodeError(
             .invalid, "\(name) is not valid for \(field). Nothing was counted.",
-            remedy: "The nearest valid names are: \(nearest.prefix(5).joined(separator: ", ")).", field: field)
+            remedy: "The nearest valid names are: \(nearest.prefix(5).map(label).joined(separator: ", ")).",
+            field: field)
     }
 
     static func revealsPerson(_ name: String, field: String) -> NodeError {

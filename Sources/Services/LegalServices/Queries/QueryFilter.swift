@@ -5,13 +5,24 @@ import Reports
 
 /// Conditions of a query on one card kind, bound to its columns.
 struct QueryFilter {
+    /// Codes that a condition requires or excludes, and the place of its test.
+    struct Choice {
+        var field: String
+        var codes: [String]
+        var isExcluded: Bool
+        var test: Int
+    }
+
     let fields: QueryFields
     let senders: [String]
     private(set) var tests: [FactTest] = []
     /// Values that no list has, such as an unregistered sender. Each is an error unless a card has it.
     private(set) var unlisted: [(test: FactTest, error: NodeError)] = []
-    /// Codes that the conditions require or exclude, by field.
-    private var choices: [(field: String, codes: [String], isExcluded: Bool)] = []
+    private(set) var choices: [Choice] = []
+    /// Days that the conditions on each date admit.
+    private(set) var days: [FactColumn: RangeSet<Day>] = [:]
+    /// Regions of the required settlements; nil without such a condition.
+    private(set) var settled: Set<String>?
 
     init(_ fields: QueryFields, senders: [String]) { (self.fields, self.senders) = (fields, senders) }
 
@@ -30,9 +41,14 @@ struct QueryFilter {
             let limit = ["<", ">="].contains(condition.sign) ? range.lowerBound : range.upperBound + 1
             let above = try atLeast(limit, field)
             tests.append(condition.sign.hasPrefix(">") ? above : .all([.present(field.column), .not(above)]))
+            if field.isDate {
+                let later = RangeSet(Day(Int32(clamping: limit))..<Day(.max))
+                restrict(field, to: later, isExcluded: !condition.sign.hasPrefix(">"))
+            }
             return
         }
         var (parts, codes): ([FactTest], [String]) = ([], [])
+        var ranges: [ClosedRange<Int64>] = []
         for text in condition.values {
             if text.isEmpty {
                 guard condition.value.isEmpty else { throw Self.unreadable(condition.value, field) }
@@ -40,12 +56,24 @@ struct QueryFilter {
             } else if field.column.storage == .text || field.isSet {
                 codes += try self.codes(text, of: field)
             } else {
-                parts.append(try within(range(text, of: field), field))
+                let range = try range(text, of: field)
+                ranges.append(range)
+                parts.append(try within(range, field))
             }
         }
         if !codes.isEmpty { parts.append(.isOneOf(field.column, codes.map(FactValue.text))) }
-        choices.append((field.name, codes, condition.sign == "!="))
+        let isExcluded = condition.sign == "!="
+        choices.append(Choice(field: field.name, codes: codes, isExcluded: isExcluded, test: tests.count))
+        if field.isDate, !ranges.isEmpty { restrict(field, to: RangeSet(ranges.map(\.days)), isExcluded: isExcluded) }
+        if field.type == .settlement, !ranges.isEmpty, !isExcluded {
+            settled = Set(ranges.compactMap { fields.edition.settlement($0.lowerBound)?.region })
+        }
         tests.append(condition.sign == "=" ? .any(parts) : .not(.any(parts)))
+    }
+
+    private mutating func restrict(_ field: QueryField, to chosen: RangeSet<Day>, isExcluded: Bool) {
+        let before = days[field.column] ?? .always
+        days[field.column] = isExcluded ? before.subtracting(chosen) : before.intersection(chosen)
     }
 
     func within(_ range: ClosedRange<Int64>, _ field: QueryField) throws(NodeError) -> FactTest {
@@ -61,8 +89,7 @@ struct QueryFilter {
                     remedy: "Give one of \(FactBucket.ageGroups.joined(separator: ", ")).", field: field.name)
             }
         }
-        let stored = field.type == .time ? FactBucket.firstMoment(ofDay: limit) : limit
-        return .compare(.column(field.column), .greaterOrEqual, .constant(stored))
+        return .compare(.column(field.column), .greaterOrEqual, .constant(limit))
     }
 
     // MARK: Values
@@ -74,6 +101,8 @@ struct QueryFilter {
         guard case .code(let name) = field.type, let list = fields.edition.codeList(name) else {
             if field.column == .sender, !senders.contains(text) {
                 doubt(text, .unknown(text, for: field.name, among: senders))
+            } else if text.contains("..") {
+                doubt(text, Self.unordered(field))
             }
             return [text]
         }
@@ -89,8 +118,17 @@ struct QueryFilter {
         }
         let code = list.code(reading: text, on: day) ?? text
         if list.code(code) == nil {
-            let named = list.codes(matching: text, on: day).map(\.code)
-            doubt(code, .unknown(text, for: field.name, among: list.codes.map(\.code), first: named))
+            let language: Language = text.allSatisfy(\.isASCII) ? .en : .ru
+            // The shortest name is the closest: a city precedes the region around it.
+            let named = list.codes(matching: text, on: day).sorted {
+                $0.labels[language].count < $1.labels[language].count
+            }
+            let error = NodeError.unknown(
+                text, for: field.name, among: list.codes.map(\.code), first: named.map(\.code)
+            ) { code in
+                list.code(code).map { "\(code) (\($0.labels[language]))" } ?? code
+            }
+            doubt(code, error)
         }
         guard unlisted.count <= QueryRequest.conditionsMost else { throw unlisted[0].error }
         return [code]
@@ -99,10 +137,10 @@ struct QueryFilter {
     /// Returns the numbers in a code. They order articles as the law does: 99, 188, 188-1, 189.
     static func numbers(_ code: String) -> [Int] { code.split { !$0.isNumber }.compactMap { Int($0) } }
 
-    /// Reads a value or a range of a column with numbers. Moments are given as days.
+    /// Reads a value or a range of a column with numbers.
     private func range(_ text: String, of field: QueryField) throws(NodeError) -> ClosedRange<Int64> {
         switch field.type {
-        case .day, .time: return try Self.days(text, for: field.name).numbers
+        case .day: return try Self.days(text, for: field.name).numbers
         case .flag:
             guard let flag = Spelling.flag(text) else {
                 throw .unknown(text, for: field.name, among: ["true", "false"])
@@ -123,11 +161,14 @@ struct QueryFilter {
             guard ends.count <= 2, let first = ends.first??.lowerBound, let last = ends.last??.upperBound, first <= last
             else { throw Self.unreadable(text, field) }
             return first...last
-        default:
-            throw NodeError(
-                .invalid, "The values of \(field.name) have no order. Nothing was counted.",
-                remedy: "Compare them with = or !=.", field: "where")
+        default: throw Self.unordered(field)
         }
+    }
+
+    private static func unordered(_ field: QueryField) -> NodeError {
+        NodeError(
+            .invalid, "The values of \(field.name) have no order. Nothing was counted.",
+            remedy: "Compare them with = or !=.", field: "where")
     }
 
     private static func number(_ text: Substring, scale: Int) -> Int64? {

@@ -26,32 +26,12 @@ package struct QueryOperations {
     private func plan(_ request: QueryRequest, _ call: ServiceCall) throws(NodeError) -> QueryPlan {
         try QueryPlan(
             request, in: records.law.catalogue, senders: Array(records.law.current.senders.senders.keys),
-            today: SystemClock.today, caller: call.caller, isList: call.operation == .listQueryCards)
+            today: SystemClock.today, caller: call.caller)
     }
 
     private func count(_ call: ServiceCall) async throws(NodeError) -> QueryAnswer {
         let (plan, language) = (try plan(call.request(), call), try call.language())
-        var totals = plan.plans
-        for place in totals.indices { totals[place].groups = [] }
-        let read = try await read(plan, counting: totals + plan.plans, call)
-        var table = QueryTable(plan, read.coverage)
-        let rows = plan.groups.isEmpty ? [] : try table.rows(Array(read.rows.dropFirst(totals.count)))
-        let words = QueryWords(plan: plan, coverage: read.coverage, language: language)
-        var answer = QueryAnswer()
-        answer.total = table.row([], read.rows.prefix(totals.count).map { $0.first?.value ?? 0 })
-        answer.rows = rows.prefix(Int(clamping: plan.request.top ?? .max)).map { row in
-            var row = row
-            row.labels = zip(plan.groups, row.codes).map { $0.label(of: $1, in: plan.fields.edition, language) }
-            return row
-        }
-        answer.groups = plan.groups.map { .init(name: $0.name, label: $0.labels[language]) }
-        answer.omitted = UInt64(rows.count - answer.rows.count)
-        (answer.position, answer.moment) = (
-            read.position.index.number, read.position.milliseconds.map(Moments.text) ?? ""
-        )
-        (answer.title, answer.figures, answer.missing) = (words.title, words.figures, words.missing)
-        (answer.gaps, answer.notes) = (words.gaps(omitted: Int(answer.omitted), hasUnread: read.hasUnread), words.notes)
-        return answer
+        return try await read(plan, call).answer(in: language)
     }
 
     private func list(_ call: ServiceCall) async throws(NodeError) -> QueryCardsAnswer {
@@ -63,10 +43,19 @@ package struct QueryOperations {
         }
         let (after, limit, language) = (try call.after(), try call.limit(), try call.language())
         let (plan, figure) = try selection(request, call)
+        if !call.caller.seesPersons {
+            let traits = figure.plans.flatMap { PersonTraits(in: plan.fields.edition).names(in: $0.plan) }
+            if let name = traits.first ?? (request.link == "person" ? "link" : nil) {
+                throw .revealsPerson(name, field: "where")
+            }
+        }
         let read = try await read(plan, listing: figure.plans.map(\.plan), call)
+        if let refusal = read.refusal { throw refusal }
         let all = figure.cards(read.records)
         let rest = all.drop { $0 <= after }
-        let page = Array(rest.prefix(limit))
+        // No cursor is the address of a withheld card.
+        let listable = try NodeError.translated(store.listable(rest, limit: limit + 1))
+        let page = Array(listable.prefix(limit))
         var held: [Int64] = []
         for anchor in page {
             if let reach = plan.reach, try !NodeError.translated(store.holders(of: anchor)).territories.contains(reach)
@@ -83,10 +72,11 @@ package struct QueryOperations {
             let values = try cards.clearValues(of: answer.records.map { $0.number ?? $0.provisional }, for: call.caller)
             for (place, about) in values.enumerated() { answer.records[place].about = about }
         }
-        (answer.total, answer.next) = (UInt64(all.count), rest.count > limit ? page.last.map { String($0) } : nil)
+        (answer.total, answer.next) = (UInt64(all.count), listable.count > limit ? page.last.map { String($0) } : nil)
         answer.title = request.indicator == nil ? words.title : figure.labels[language]
         (answer.missing, answer.notes) = (words.missing, words.notes)
         answer.gaps = words.gaps(hasUnread: read.hasUnread) + (held.count < page.count ? [words.transferred] : [])
+        if !rest.prefix(limit + 1).elementsEqual(listable) { answer.gaps.append(words.withheld) }
         return answer
     }
 
@@ -98,6 +88,10 @@ package struct QueryOperations {
         }
         guard let text = request.period else { throw .needs("indicator", "period") }
         guard request.date == nil else { throw .excludes("date", "indicator") }
+        let named = request.where.compactMap { QueryCondition($0)?.field }
+        if named.contains(QueryArticles.part), !named.contains(QueryArticles.article) {
+            throw .needs(QueryArticles.part, QueryArticles.article)
+        }
         let period = try ReportPeriod(text, of: "period")
         let edition = records.law.catalogue.edition(on: period.lastDay)
         guard let form = edition.form(request.kind), !form.indicators.isEmpty else {
@@ -126,25 +120,13 @@ package struct QueryOperations {
         return (try plan(own, call), figure)
     }
 
-    // MARK: Reading
-
-    private struct Reading {
-        var position: CountPosition
-        var rows: [[CountRow]]
-        var records: [[Int64]]
-        var coverage: QueryCoverage
-        var hasUnread: Bool
-    }
-
-    private func read(
-        _ plan: QueryPlan, counting counted: [CountPlan] = [], listing listed: [CountPlan] = [], _ call: ServiceCall
-    ) async throws(NodeError) -> Reading {
+    private func read(_ plan: QueryPlan, listing listed: [CountPlan] = [], _ call: ServiceCall) async throws(NodeError)
+        -> QueryReading
+    {
         let acts = records.acts
         let term = try await acts.leaderPosition().term
         try acts.requireLostActs()
-        var read = try await withTaskExecutorPreference(ReportOperations.counts) { () throws(NodeError) in
-            try await snapshot(plan, counting: counted + plan.probes.map(\.plan), listing: listed)
-        }
+        let read = try await QueryReading.of(plan, listing: listed, records)
         let request: QueryRequest = try call.request()
         let terms = String(decoding: request.bytes, as: UTF8.self)
         var caller = call.caller
@@ -156,39 +138,6 @@ package struct QueryOperations {
             listed.isEmpty ? "query.count" : "query.list", [], at: read.position.index.number,
             terms: terms, caller)
         try acts.requireLead(in: term)
-        for (probe, rows) in zip(plan.probes, read.rows.dropFirst(counted.count)) where rows.first?.value ?? 0 == 0 {
-            throw probe.error
-        }
-        read.rows.removeLast(plan.probes.count)
         return read
-    }
-
-    private func snapshot(
-        _ plan: QueryPlan, counting counted: [CountPlan], listing listed: [CountPlan]
-    ) async throws(NodeError) -> Reading {
-        let refused = try records.acts.refusedTerritories().filter(plan.includes)
-        let (position, rows, anchors) = try NodeError.translated(store.query(counting: counted, listing: listed))
-        let stated = StatedCoverage(at: position)
-        let starts = stated.firstDays
-        let edition = plan.fields.edition
-        var coverage = QueryCoverage(
-            territories: Set(edition.regions.map(\.code) + starts.keys).filter(plan.includes).sorted(),
-            frontiers: position.frontiers, contacts: records.acts.contacts, edition: edition,
-            today: SystemClock.today, stated: stated, starts: starts, refused: refused)
-        let isByTime = plan.groups.contains { $0.column == plan.date.column }
-        let ends = plan.periods.map { isByTime ? $0?.lowerBound ?? Day(.min) : $0?.upperBound ?? .last }
-        let later = starts.filter { plan.includes(territory: $0.key) && $0.value > ends.min() ?? .last }.keys
-        // A rate needs the population of every territory that has cards, even outside its coverage.
-        if later.contains(where: { plan.request.rate || stated.isInferred($0) }) {
-            var months = plan.count(of: plan.fields.kind.code, .always)
-            months.groups = [.territory, .buckets(of: plan.date.column, .month, isMoment: plan.date.type == .time)]
-            for row in try NodeError.translated(store.query(counting: [months])).rows[0] {
-                guard case .text(let code) = row.groups[0], case .integer(let day) = row.groups[1] else { continue }
-                coverage.starts[code] = min(coverage.starts[code] ?? .last, Day(Int32(clamping: day)))
-            }
-        }
-        return Reading(
-            position: position, rows: rows, records: anchors, coverage: coverage,
-            hasUnread: try NodeError.translated(store.unread.count()) > 0)
     }
 }

@@ -5,52 +5,76 @@ import Reports
 
 /// Validated query with its plans for the column engine.
 struct QueryPlan {
+    /// Count that decides whether the request is valid.
+    struct Probe {
+        var plan: CountPlan
+        var needsCards: Bool
+        var error: NodeError
+    }
+
     let request: QueryRequest
-    private(set) var filter: QueryFilter
+    let filter: QueryFilter
     let date: QueryField
     /// The period, followed by the compared one. Nil stands for all days.
-    private(set) var periods: [ClosedRange<Day>?] = []
-    private(set) var groups: [QueryField] = []
+    let periods: [ClosedRange<Day>?]
+    let days: QueryDays
+    let groups: [QueryField]
+    let articles: QueryArticles?
+    private(set) var links: [QueryLink] = []
     private(set) var summed: QueryField?
     /// Plan of each period, with the groups.
     private(set) var plans: [CountPlan] = []
-    /// Plans that must count at least one card, or else the request has an unknown value.
-    private(set) var probes: [(plan: CountPlan, error: NodeError)] = []
+    private(set) var probes: [Probe] = []
     /// The only territory whose cards the caller may see.
     let reach: String?
+    /// Rule for the figures; nil unless they leave the body.
+    private(set) var publicRule: PublicRule?
 
     var fields: QueryFields { filter.fields }
     private var reachTest: FactTest { reach.map { .isOneOf(.territory, [.text($0)]) } ?? .always }
 
-    init(
-        _ request: QueryRequest, in catalogue: Catalogue, senders: [String], today: Day, caller: Caller, isList: Bool
-    ) throws(NodeError) {
+    /// - Parameter caller: nil for the enclosure of a letter, which can use the fields of an analyst.
+    init(_ request: QueryRequest, in catalogue: Catalogue, senders: [String], today: Day, caller: Caller?)
+        throws(NodeError)
+    {
         try Self.check(request)
-        func filter(of kind: String, date: String? = nil) throws(NodeError) -> QueryFilter {
+        var filters: [QueryFilter] = []
+        for kind in [request.kind] + request.with + request.without {
             let fields = try QueryFields(
-                kind, date: date, in: catalogue, on: today, seesPersons: caller.seesPersons, isList: isList)
-            return QueryFilter(fields, senders: senders)
+                kind, date: filters.isEmpty ? request.date : nil, in: catalogue, on: today,
+                seesPersons: caller?.seesPersons == true)
+            filters.append(QueryFilter(fields, senders: senders))
         }
-        self.request = request
-        self.filter = try filter(of: request.kind, date: request.date)
-        reach = try caller.territory(asking: nil)
-        date = try self.filter.fields.field(request.date ?? QueryField.accounted.name, for: "date") {
+        try Self.bind(request.where, to: &filters)
+        (self.request, filter, reach) = (request, filters[0], try caller?.territory(asking: nil))
+        for code in filter.required(in: QueryField.territory.name) { _ = try caller?.territory(asking: code) }
+        date = try filter.fields.field(request.date ?? QueryField.accounted.name, for: "date") {
             $0.isDate && FactBucket(rawValue: $0.name) == nil
         }
-        periods = [try request.period.map { text throws(NodeError) in try QueryFilter.days(text, for: "period") }]
+        var periods = [try request.period.map { text throws(NodeError) in try QueryFilter.days(text, for: "period") }]
         if let text = request.compare { periods.append(try QueryFilter.days(text, for: "compare")) }
-        let joins = try bind(
-            linked: (request.with + request.without).map { kind throws(NodeError) in try filter(of: kind) })
-        for code in self.filter.required(in: QueryField.territory.name) { _ = try caller.territory(asking: code) }
-        try bindGroups()
-        let measure = try measure(isNameless: catalogue.kindsWithoutPersonsInFeed.contains(fields.kind.code))
+        self.periods = periods
+        groups = try Self.groups(of: request, filter.fields)
+        days = try QueryDays(periods: periods, of: date, filter, groups: groups)
+        articles = try QueryArticles(filter, groups: request.by)
+        let nameless = fields.seesPersons ? [] : catalogue.kindsWithoutPersonsInFeed
+        let tests = self.tests(of: filter, articles)
+        let joins = try link(to: filters.dropFirst(), nameless: nameless)
+        let measure = try measure(isNameless: nameless.contains(fields.kind.code))
         for days in periods {
-            let within = try days.map { days throws(NodeError) in try self.filter.within(days.numbers, date) }
-            var plan = count(of: fields.kind.code, .all(self.filter.tests + [within ?? .always]))
+            let within = try days.map { days throws(NodeError) in try filter.within(days.numbers, date) }
+            var plan = count(of: fields.kind.code, .all(tests + [within ?? .always]))
             (plan.joins, plan.measure, plan.groups) = (joins, measure, groups.map(\.group))
+            if let articles { plan.groups = try articles.paired(plan.groups) }
             plan.rowsMost = QueryRequest.cellsMost
             plans.append(plan)
         }
+        if caller == nil { publicRule = summed != nil ? .sum : canIdentify ? .rounded : .exact }
+    }
+
+    private var canIdentify: Bool {
+        fields.kind.personSlot != nil || !PersonTraits(in: fields.edition).names(in: plans[0]).isEmpty
+            || Self.settlement(in: request, fields) != nil
     }
 
     func count(of kind: String, _ test: FactTest) -> CountPlan {
@@ -59,6 +83,11 @@ struct QueryPlan {
 
     func includes(territory code: String) -> Bool {
         reach ?? code == code && filter.admits(code, in: QueryField.territory.name)
+    }
+
+    /// Returns true if the conditions on the place of the event admit a region.
+    func includes(region code: String) -> Bool {
+        filter.admits(code, in: fields.kind.field(role: .region)?.path ?? "") && filter.settled?.contains(code) != false
     }
 
     private static func check(_ request: QueryRequest) throws(NodeError) {
@@ -80,52 +109,82 @@ struct QueryPlan {
         if request.sort == "rate", !request.rate { throw .needs("sort", "rate") }
         if ["change", "percent"].contains(request.sort), request.compare == nil { throw .needs("sort", "compare") }
         if request.top != nil, request.by.isEmpty { throw .needs("top", "by") }
+        if request.share, request.by.isEmpty { throw .needs("share", "by") }
+        if let link = request.link {
+            guard QueryRequest.links.contains(link) else {
+                throw .unknown(link, for: "link", among: QueryRequest.links)
+            }
+            if request.with.isEmpty, request.without.isEmpty { throw .needs("link", "with") }
+        }
         if request.cut != nil { throw .needs("cut", "indicator") }
         if request.indicator != nil { throw .needs("indicator", "--list") }
         if request.persons, request.sum != nil { throw .excludes("persons", "sum") }
     }
 
-    /// Binds the conditions, and returns the joins. A condition such as `CR-2.minor=true` applies to the linked card.
-    private mutating func bind(linked: [QueryFilter]) throws(NodeError) -> [FactJoin] {
-        var linked = linked
-        for text in request.where {
+    /// A condition such as `CR-2.minor=true` applies to the linked card, and any other to the first filter.
+    private static func bind(_ conditions: [String], to filters: inout [QueryFilter]) throws(NodeError) {
+        for text in conditions {
             guard var condition = QueryCondition(text) else {
                 throw NodeError(
                     .invalid, "\(text) is not a condition. Nothing was counted.",
                     remedy: "Write a field, a sign and a value, such as severity=GRAVE.", field: "where")
             }
-            if let place = linked.firstIndex(where: { condition.field.hasPrefix($0.fields.kind.code + ".") }) {
-                condition.field.removeFirst(linked[place].fields.kind.code.count + 1)
-                try linked[place].add(condition)
-            } else {
-                try filter.add(condition)
-            }
+            let place = filters.firstIndex { condition.field.hasPrefix($0.fields.kind.code + ".") }
+            if let place { condition.field.removeFirst(filters[place].fields.kind.code.count + 1) }
+            try filters[place ?? 0].add(condition)
         }
-        probes = ([filter] + linked).flatMap { filter in
-            filter.unlisted.map { (count(of: filter.fields.kind.code, $0.test), $0.error) }
+    }
+
+    /// Returns the tests of a filter, and adds its probes.
+    private mutating func tests(of filter: QueryFilter, _ articles: QueryArticles?) -> [FactTest] {
+        let kind = filter.fields.kind.code
+        for value in filter.unlisted {
+            probes.append(Probe(plan: count(of: kind, value.test), needsCards: true, error: value.error))
         }
+        guard let articles else { return filter.tests }
+        probes.append(
+            Probe(plan: count(of: kind, articles.unpairedCards), needsCards: false, error: QueryArticles.unpaired))
+        return articles.paired(filter.tests)
+    }
+
+    /// - Parameter nameless: kinds whose persons the caller may not follow.
+    private mutating func link(to linked: ArraySlice<QueryFilter>, nameless: Set<String>) throws(NodeError)
+        -> [FactJoin]
+    {
         var joins: [FactJoin] = []
         for (place, other) in linked.enumerated() {
-            joins += try fields.joins(
-                to: other.fields, test: .all([reachTest] + other.tests), exists: place < request.with.count)
+            let (code, exists) = (other.fields.kind.code, place < request.with.count)
+            if let same = links.first(where: { $0.kind.code == code }) {
+                guard same.exists == exists else { throw .excludes("without " + code, "with " + code) }
+                continue
+            }
+            let link = try QueryLink(
+                from: fields.kind, to: other.fields.kind, exists: exists, choice: request.link, reach: reachTest,
+                fields.edition)
+            if link.personKey != nil, !nameless.isDisjoint(with: [code, fields.kind.code]) {
+                throw .revealsPerson(code, field: "link")
+            }
+            links.append(link)
+            let tests = tests(of: other, try QueryArticles(other, groups: []))
+            joins += link.joins(testing: .all([reachTest] + tests))
         }
         return joins
     }
 
-    private mutating func bindGroups() throws(NodeError) {
+    private static func groups(of request: QueryRequest, _ fields: QueryFields) throws(NodeError) -> [QueryField] {
+        var groups: [QueryField] = []
         for name in request.by {
             let field = try fields.field(name, for: "by")
-            // Facts do not say which members of a list belong together, such as an article and its part.
-            let same = groups.first {
-                $0.column == field.column || (field.isSet && $0.column.path.field == field.column.path.field)
-            }
-            if let same { throw .excludes(name, same.name) }
+            if let same = groups.first(where: { $0.column == field.column }) { throw .excludes(name, same.name) }
             groups.append(field)
         }
+        if request.rate, let place = settlement(in: request, fields) { throw .excludes("rate", place.name) }
+        return groups
+    }
+
+    private static func settlement(in request: QueryRequest, _ fields: QueryFields) -> QueryField? {
         let used = request.by + request.where.compactMap { QueryCondition($0)?.field }
-        if request.rate, let place = fields.all.first(where: { $0.type == .settlement && used.contains($0.name) }) {
-            throw .excludes("rate", place.name)
-        }
+        return fields.all.first { $0.type == .settlement && used.contains($0.name) }
     }
 
     private mutating func measure(isNameless: Bool) throws(NodeError) -> CountPlan.Measure {
@@ -135,9 +194,8 @@ struct QueryPlan {
             return .sum(field.column)
         }
         guard request.persons else { return .rows }
-        guard fields.seesPersons || !isNameless else { throw .revealsPerson("persons", field: "persons") }
-        let slots = fields.kind.fields.compactMap { if case .person(let slot) = $0.placement { slot } else { nil } }
-        guard let slot = slots.min() else {
+        guard !isNameless else { throw .revealsPerson("persons", field: "persons") }
+        guard let slot = fields.kind.personSlot else {
             throw NodeError(
                 .invalid, "\(fields.kind.code) has no person of its own to count. Nothing was counted.",
                 remedy: "Choose another card kind.", field: "persons")

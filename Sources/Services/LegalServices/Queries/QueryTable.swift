@@ -5,38 +5,61 @@ import Reports
 
 /// Turns the counts of a query into rows: pairs the periods, tells zeros from missing data, derives rates, and sorts.
 struct QueryTable {
+    /// Part of a row in one period.
+    private struct Figure {
+        var codes: [String]
+        var value: Int64?
+        var unstated: Int64
+        /// Territories of the row that have no dash, and those of them with cards.
+        var known: Set<String>
+        var withCards: Set<String>
+        /// Territories that have a dash, or no coverage for some days.
+        var lacking: Set<String>
+    }
+
     private let plan: QueryPlan
     private let coverage: QueryCoverage
-    /// Positions of the groups by the query's date and by territory.
+    private let counts: [QueryCounts]
+    /// Positions of the groups by the query's date, by the date of the coverage, and by territory.
     private let time: Int?
+    private let covered: Int?
     private let place: Int?
-    /// Ranges into which the time group divides each period. Ranges at the same position are compared.
-    private var steps: [[ClosedRange<Int64>]] = []
-    private var known: [ClosedRange<Day>?: (lacking: Set<String>, absent: Set<String>)] = [:]
+    /// Positions of the groups by territory and by the region of the event.
+    private let regions: [Int]
+    private var steps: [[Int64: ClosedRange<Int64>]] = []
+    private var gaps: [RangeSet<Day>: (lacking: Set<String>, uncovered: Set<String>)] = [:]
+    /// Territories because of which a change is not shown.
+    private(set) var incomparable: Set<String> = []
 
     private static let tooManyCells = NodeError(
         .refused, "The result would have more than \(QueryRequest.cellsMost) cells. Nothing was shown.",
         remedy: "Use fewer or coarser groups, a shorter period, or another condition.", field: "by")
 
-    init(_ plan: QueryPlan, _ coverage: QueryCoverage) {
-        (self.plan, self.coverage) = (plan, coverage)
+    /// - Parameter counts: one for each period.
+    init(_ plan: QueryPlan, _ coverage: QueryCoverage, _ counts: [QueryCounts]) {
+        (self.plan, self.coverage, self.counts) = (plan, coverage, counts)
         time = plan.groups.firstIndex { $0.column == plan.date.column }
+        covered = plan.groups.firstIndex { $0.column == plan.days.column }
         place = plan.groups.firstIndex { $0.column == .territory }
+        let region = plan.groups.firstIndex { $0.name == plan.fields.kind.field(role: .region)?.path }
+        regions = [place, region].compactMap(\.self)
     }
 
-    /// - Parameter counts: rows of each period, with the query's groups.
-    mutating func rows(_ counts: [[CountRow]]) throws(NodeError) -> [QueryAnswer.Row] {
-        try divide(counts[0])
-        var cells: [[FactValue]: [Int64]] = [:]
-        let zeros = counts.map { _ in Int64(0) }
+    mutating func total() -> QueryAnswer.Row { row([], counts.map(\.total)) }
+
+    mutating func rows() throws(NodeError) -> [QueryAnswer.Row] {
+        guard !plan.groups.isEmpty else { return [] }
+        try divide()
+        var cells: [[FactValue]: [QueryCounts.Cell]] = [:]
+        let zeros = counts.map { _ in QueryCounts.Cell() }
         for key in try grid() { cells[key] = zeros }
-        for (period, rows) in counts.enumerated() {
-            let starts = steps.isEmpty ? [] : steps[period].map { FactValue.integer($0.lowerBound) }
-            let positions = Dictionary(zip(starts, Int64(0)...)) { first, _ in first }
-            for row in rows {
-                var key = row.groups
-                if let time { key[time] = positions[key[time]].map(FactValue.integer) ?? .absent }
-                cells[key, default: zeros][period] = row.value
+        for (period, own) in counts.enumerated() {
+            let starts = steps.isEmpty ? [] : steps[period].map { (FactValue.integer($1.lowerBound), $0) }
+            let keys = Dictionary(starts) { first, _ in first }
+            for (groups, cell) in own.cells {
+                var key = groups
+                if let time { key[time] = keys[key[time]].map(FactValue.integer) ?? .absent }
+                cells[key, default: zeros][period] = cell
             }
         }
         guard cells.count <= QueryRequest.cellsMost else { throw Self.tooManyCells }
@@ -51,20 +74,18 @@ struct QueryTable {
         return ranked.sorted { $0.1 < $1.1 }.map(\.0)
     }
 
-    private mutating func divide(_ rows: [CountRow]) throws(NodeError) {
+    private mutating func divide() throws(NodeError) {
         guard let time, let bucket = plan.groups[time].bucket else { return }
-        let found = rows.compactMap { if case .integer(let day) = $0.groups[time] { day } else { nil } }
-        let all = found.min().flatMap { first in found.max().map { first...$0 } }
-        let spans = plan.periods.compactMap { $0?.numbers ?? all }
-        var next = spans.map(\.lowerBound)
-        steps = spans.map { _ in [] }
-        while zip(next, spans).contains(where: { $0 <= $1.upperBound }) {
-            guard steps[0].count < QueryRequest.cellsMost else { throw Self.tooManyCells }
-            for period in spans.indices {
-                let range = bucket.range(holding: next[period])
-                steps[period].append(range)
-                next[period] = range.upperBound + 1
-            }
+        var ends = counts[0].cells.keys.compactMap { if case .integer(let day) = $0[time] { day } else { nil } }
+        if let first = plan.days.chosen[0].firstDay, let last = plan.days.chosen[0].lastDay {
+            ends = [Int64(first.number), Int64(last.number)]
+        }
+        let all = ends.min().flatMap { first in ends.max().map { first...$0 } }
+        guard let divided = QuerySteps(plan.periods.compactMap { $0?.numbers ?? all }, by: bucket) else {
+            throw Self.tooManyCells
+        }
+        steps = zip(divided.ranges, plan.days.chosen).map { ranges, days in
+            ranges.filter { !days.isDisjoint(RangeSet($0.value.days)) }
         }
     }
 
@@ -75,7 +96,7 @@ struct QueryTable {
         for group in plan.groups.indices {
             let values =
                 group == place
-                ? coverage.territories.map(FactValue.text) : (steps.first ?? []).indices.map { .integer(Int64($0)) }
+                ? coverage.territories.map(FactValue.text) : Set(steps.flatMap(\.keys)).map(FactValue.integer)
             guard keys.count * values.count <= QueryRequest.cellsMost else { throw Self.tooManyCells }
             keys = keys.flatMap { key in values.map { key + [$0] } }
         }
@@ -83,45 +104,71 @@ struct QueryTable {
     }
 
     /// - Parameter key: value of each group; empty for the total.
-    mutating func row(_ key: [FactValue], _ counts: [Int64]) -> QueryAnswer.Row {
+    private mutating func row(_ key: [FactValue], _ cells: [QueryCounts.Cell]) -> QueryAnswer.Row {
         var row = QueryAnswer.Row()
-        var values: [Int64?] = []
         let scale = plan.summed?.scale ?? 0
-        for (period, count) in counts.enumerated() {
-            var (key, days, isInPeriod) = (key, plan.periods[period], true)
-            if let time, !key.isEmpty, case .integer(let position) = key[time] {
-                let step = steps[period][Int(position)]
-                let range = Day(Int32(clamping: step.lowerBound))...Day(Int32(clamping: step.upperBound))
-                key[time] = .integer(step.lowerBound)
-                (days, isInPeriod) = (range.clamped(to: days ?? range), days?.overlaps(range) ?? true)
-            }
-            let codes = zip(plan.groups, key).map { $0.code(of: $1) }
-            let gaps = known[days] ?? (coverage.lacking(in: days), coverage.absent(in: days))
-            known[days] = gaps
-            let territories = place.flatMap { key.isEmpty ? nil : [codes[$0]] } ?? coverage.territories
-            let isUnknown = count == 0 && (!isInPeriod || territories.allSatisfy(gaps.lacking.contains))
-            values.append(isUnknown ? nil : count)
-            if period == 0 { row.codes = codes } else if codes != row.codes { row.comparedCodes = codes }
-            if period == 0, plan.request.rate, !isUnknown {
-                let people = inhabitants(of: territories.filter { !gaps.absent.contains($0) }, codes)
-                row.rate = Self.quotient(count, times: 10_000_000, by: people, scale: scale + 2)
-            }
+        let figures = cells.enumerated().map { figure(key, $1, period: $0) }
+        let (main, compared) = (figures[0], figures.count > 1 ? figures[1] : nil)
+        row.codes = (main ?? compared)?.codes ?? []
+        if let compared, compared.codes != main?.codes { row.comparedCodes = compared.codes }
+        row.value = .figure(unscaled: main?.value, scale: scale)
+        row.compared = .figure(unscaled: compared?.value, scale: scale)
+        for (period, name) in zip(figures.indices, ["value", "compared"]) where covered != nil && !key.isEmpty {
+            guard let own = figures[period], let counted = counts[period].territories[nil] else { continue }
+            if !own.lacking.subtracting(own.known).isDisjoint(with: counted) { row.partial.append(name) }
         }
-        row.value = .figure(unscaled: values[0], scale: scale)
-        guard values.count > 1, let earlier = values[1] else { return row }
-        row.compared = .figure(unscaled: earlier, scale: scale)
-        guard let value = values[0] else { return row }
+        if let main, plan.summed != nil, plan.publicRule == nil, main.value != nil || main.unstated > 0 {
+            row.unstated = .integer(main.unstated)
+        }
+        guard let main, let value = main.value else { return row }
+        if plan.request.rate {
+            row.rate = Self.quotient(value, times: 10_000_000, by: inhabitants(of: main.known), scale: scale + 2)
+        }
+        if plan.request.share {
+            row.share = Self.quotient(value, times: 1_000, by: shown(counts[0].total) ?? 0, scale: 1)
+        }
+        guard let compared, let earlier = compared.value else { return row }
+        let uneven = main.lacking.intersection(compared.withCards).union(compared.lacking.intersection(main.withCards))
+        incomparable.formUnion(uneven)
+        guard uneven.isEmpty else { return row }
         row.change = .figure(unscaled: value - earlier, scale: scale)
         row.percent = Self.quotient(value - earlier, times: 1_000, by: earlier, scale: 1)
         return row
     }
 
-    /// Returns 0 if the number is unknown. A group or condition on the region of the event narrows the territories.
-    private func inhabitants(of territories: [String], _ codes: [String]) -> Int64 {
-        let name = plan.fields.kind.field(role: .region)?.path ?? ""
-        let grouped = zip(plan.groups, codes).first { $0.0.name == name }?.1
-        let counts = territories.filter { $0 == grouped ?? $0 && plan.filter.admits($0, in: name) }
-            .compactMap(coverage.edition.region).map(\.population?.count)
+    /// Returns nil if the period has no such day or week.
+    private mutating func figure(_ key: [FactValue], _ cell: QueryCounts.Cell, period: Int) -> Figure? {
+        var (key, days, start): ([FactValue], RangeSet<Day>, FactValue?) = (key, plan.days.covered[period], nil)
+        if let time, !key.isEmpty, case .integer(let step) = key[time] {
+            guard let range = steps[period][step] else { return nil }
+            key[time] = .integer(range.lowerBound)
+        }
+        if let covered, !key.isEmpty, case .integer(let day) = key[covered], let bucket = plan.groups[covered].bucket {
+            (days, start) = (days.intersection(RangeSet(bucket.range(holding: day).days)), key[covered])
+        }
+        let codes = zip(plan.groups, key).map { $0.code(of: $1) }
+        let gap = gaps[days] ?? (coverage.lacking(in: days), coverage.uncovered(in: days))
+        gaps[days] = gap
+        let named = key.isEmpty ? [] : regions.map { codes[$0] }
+        let territories = Set(named.isEmpty ? coverage.territories : [named[0]])
+        let withCards = territories.intersection(counts[period].territories[start] ?? [])
+        let dashed = territories.intersection(gap.lacking).subtracting(withCards)
+        let isUnknown =
+            cell.value == 0 && cell.stated == 0 && (cell.unstated > 0 || territories.isSubset(of: gap.lacking))
+        return Figure(
+            codes: codes, value: isUnknown ? nil : shown(cell), unstated: cell.unstated,
+            known: Set(named).count > 1 ? [] : territories.subtracting(dashed), withCards: withCards,
+            lacking: dashed.union(territories.intersection(gap.uncovered)).filter { coverage.exists($0, in: days) })
+    }
+
+    private func shown(_ cell: QueryCounts.Cell) -> Int64? {
+        (plan.publicRule ?? .exact).value(cell.value, cases: cell.stated)
+    }
+
+    /// Returns 0 if the number is unknown.
+    private func inhabitants(of territories: Set<String>) -> Int64 {
+        let counts = territories.filter(plan.includes(region:)).compactMap(coverage.edition.region).map(
+            \.population?.count)
         return counts.contains(nil) ? 0 : counts.reduce(0) { $0 + ($1 ?? 0) }
     }
 

@@ -18,6 +18,7 @@ struct QueryWords {
         let counted = request.persons ? text("Persons", "Тұлғалар", "Лица") : text("Cards", "Карточкалар", "Карточки")
         let measure = plan.summed?.labels[language] ?? counted
         var columns = [("value", measure + (request.period.map { ", " + $0 } ?? ""))]
+        if request.share { columns.append(("share", text("Share, %", "Үлесі, %", "Доля, %"))) }
         if request.rate {
             columns.append(("rate", text("Per 100,000 inhabitants", "100 000 тұрғынға", "На 100 000 жителей")))
         }
@@ -29,7 +30,9 @@ struct QueryWords {
     }
 
     var missing: [ReportRunAnswer.MissingSource] {
-        Set(plan.periods.flatMap(coverage.missing)).sorted().map { .init(code: $0, name: name(of: $0), territory: $0) }
+        Set(plan.days.covered.flatMap(coverage.missing)).sorted().map {
+            .init(code: $0, name: name(of: $0), territory: $0)
+        }
     }
 
     private func name(of territory: String) -> String {
@@ -41,9 +44,9 @@ struct QueryWords {
         if omitted > 0 {
             gaps.append(text("Further rows not shown", "Көрсетілмеген жолдар", "Не показано строк") + ": \(omitted).")
         }
-        for (days, period) in zip(plan.periods, [request.period, request.compare]) {
+        for (days, period) in zip(plan.days.covered, [request.period, request.compare]) {
             let lead = period.map { $0 + ": " } ?? ""
-            if let days, days.upperBound >= coverage.today {
+            if let last = days.lastDay, last >= coverage.today {
                 gaps.append(lead + text("The period has not ended.", "Кезең аяқталған жоқ.", "Период не закончился."))
             }
             let names = coverage.missing(in: days).map { "\($0) \(name(of: $0))" }.joined(separator: ", ")
@@ -51,6 +54,9 @@ struct QueryWords {
                 "Data are missing, wholly or in part", "Деректер толығымен не ішінара жоқ",
                 "Данных нет полностью или частично")
             if !names.isEmpty { gaps.append("\(lead)\(words): \(names).") }
+            if let mark = ReportRunAnswer.mark(ofUnloaded: coverage.unloadedKinds(in: days)) {
+                gaps.append(lead + mark[language] + ".")
+            }
         }
         if let reach = plan.reach, !(request.with + request.without).isEmpty {
             gaps.append(
@@ -63,6 +69,55 @@ struct QueryWords {
         return gaps + (hasUnread ? [ReportRunAnswer.unreadMark[language]] : [])
     }
 
+    /// - Parameter unstated: number of cards without the summed field, for each period.
+    func gaps(unstated: [Int64], incomparable: Set<String>) -> [String] {
+        var gaps = zip(unstated, [request.period, request.compare]).filter { $0.0 > 0 }.map { count, period in
+            let words = text(
+                "Cards that lack the value, and are not in the sum", "Мәні жоқ және сомаға кірмеген карточкалар",
+                "Карточек без значения, не вошедших в сумму")
+            let rounded = PublicRule.rounded.value(count) ?? 0
+            let number = plan.publicRule == nil ? "\(count)" : rounded == 0 ? "< \(PublicRule.step)" : "≈ \(rounded)"
+            return (period.map { $0 + ": " } ?? "") + "\(words): \(number)."
+        }
+        guard !incomparable.isEmpty else { return gaps }
+        let condition = "territory!=" + incomparable.sorted().joined(separator: ",")
+        gaps.append(
+            text(
+                "No change is shown where a territory lacks data in a period. To compare the others, add \(condition).",
+                "Бір кезеңде аумақтың дерегі жоқ жолдарда өзгеріс көрсетілмейді. Қалғандары үшін шарт: \(condition).",
+                "Изменение не показано там, где у территории нет данных за период. Для остальных: \(condition)."))
+        return gaps
+    }
+
+    private func words(for link: QueryLink) -> String {
+        var keys: [String] = []
+        if link.caseKey != nil {
+            let joined = text(" (including joined cases)", " (біріктірілген істерді қоса)", " (включая соединённые)")
+            keys.append(text("the same case", "бір іс", "то же дело") + (link.joined.isEmpty ? "" : joined))
+        }
+        if link.personKey != nil {
+            let any = link.caseKey == nil ? text(", in any case", ", кез келген істе", " в любом деле") : ""
+            keys.append(text("the same person", "бір тұлға", "то же лицо") + any)
+        }
+        let references = (link.inward + link.outward).map { text("the reference ", "сілтеме ", "ссылка ") + $0.name }
+        let ways = references + (keys.isEmpty ? [] : [keys.joined(separator: text(" and ", " және ", " и "))])
+        let code = link.kind.code
+        return text("Link to \(code): ", "\(code) карточкасымен байланыс: ", "Связь с \(code): ")
+            + ways.joined(separator: text(", or else ", ", ол болмаса ", ", а без неё ")) + "."
+    }
+
+    private var population: [String] {
+        let dates = Set(coverage.territories.compactMap { coverage.edition.region($0)?.population?.day })
+        guard request.rate, !dates.isEmpty else { return [] }
+        let day = dates.sorted().map(\.words).joined(separator: ", ")
+        return [
+            text(
+                "Rates use the population on \(day), without territories that have no data.",
+                "Көрсеткіштер \(day) күнгі халық саны бойынша, дерегі жоқ аумақтарсыз есептелген.",
+                "Коэффициенты рассчитаны по населению на \(day), без территорий, по которым нет данных.")
+        ]
+    }
+
     var notes: [String] {
         var scope = request.where + (plan.reach.map { ["territory=" + $0] } ?? [])
         scope += request.with.map { text("with \($0)", "\($0) бар", "с \($0)") }
@@ -71,6 +126,7 @@ struct QueryWords {
             scope.insert("\(plan.date.labels[language]): \(days.lowerBound.words)–\(days.upperBound.words)", at: 0)
         }
         var notes = scope.isEmpty ? [] : [scope.joined(separator: "; ")]
+        notes += plan.links.map(words) + population
         if plan.groups.contains(where: \.isSet) || (request.persons && !plan.groups.isEmpty) {
             notes.append(
                 text(
@@ -80,10 +136,16 @@ struct QueryWords {
         }
         return notes + [
             text(
-                "Cancelled cards, and cards of persons whose data are restricted or destroyed, are never included.",
-                "Күші жойылған карточкалар мен деректері бұғатталған не жойылған адамдардың карточкалары кірмейді.",
-                "Аннулированные карточки и карточки лиц, чьи данные заблокированы или уничтожены, не включаются.")
+                "Cancelled cards are never included.", "Күші жойылған карточкалар кірмейді.",
+                "Аннулированные карточки не включаются.")
         ]
+    }
+
+    var withheld: String {
+        text(
+            "Cards of persons whose data are restricted or destroyed are counted, but not listed.",
+            "Деректері бұғатталған не жойылған адамдардың карточкалары саналады, бірақ тізімде жоқ.",
+            "Карточки лиц, чьи данные заблокированы или уничтожены, посчитаны, но не показаны.")
     }
 
     var transferred: String {

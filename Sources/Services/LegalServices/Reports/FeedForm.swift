@@ -6,7 +6,7 @@ import Vault
 enum FeedForm: Hashable {
     case code, integer, flag, day, hour, ageGroup
     case decimal(scale: UInt8)
-    /// Number that stands for another card in this database.
+    /// Number that stands for another card, or for a case, in this database.
     case card
 
     /// Returns nil for free texts and identification numbers, because they can name a person, a case or an act.

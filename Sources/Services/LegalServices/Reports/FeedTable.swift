@@ -1,6 +1,7 @@
 import Accounts
 import CentreState
 import Law
+import Reports
 import Storage
 import Vault
 
@@ -49,7 +50,7 @@ struct FeedTable {
         }
         for column in table.columns {
             let field = kinds.lazy.compactMap { $0.field(at: column.path) }.first
-            guard let field, let form = FeedForm(field) else {
+            guard let field, let form = FeedForm(field) ?? form(ofText: column, in: catalogue) else {
                 facts.append(nil)
                 continue
             }
@@ -61,6 +62,16 @@ struct FeedTable {
                     name: column.name + (isTaken ? "_" : ""), type: form.type + (isSet ? "[]" : ""),
                     comment: field.labels.all + (field.codeList.map { ". List \($0) of esep.code" } ?? "")))
         }
+    }
+
+    /// Returns the form of a text that forms show or link cards by; nil for any other.
+    private func form(ofText column: FactColumn, in catalogue: Catalogue) -> FeedForm? {
+        guard catalogue.level >= 7 else { return nil }
+        if column.hasWrittenNumber { return column.name.hasSuffix("case_no") && !isNameless ? .card : nil }
+        let isShown = catalogue.editions.contains { edition in
+            edition.kind(kind).map { edition.shows(column, of: $0) } ?? false
+        }
+        return isShown ? .code : nil
     }
 
     private static let empty = "Always empty: claims, consents and questions leave the centre without persons."

@@ -44,7 +44,7 @@ struct PublicAnswer {
     func finish(_ answer: inout ReportRunAnswer) {
         guard let counting = countings.last else { return }
         answer.openQuestions = nil
-        answer.checks.removeAll { $0.severity != "E" }
+        answer.checks.removeAll { $0.severity != "E" && !$0.isChange }
         for place in answer.checks.indices { (answer.checks[place].expected, answer.checks[place].found) = (0, 0) }
         for place in answer.placed.indices {
             answer.placed[place].position = nil

@@ -18,8 +18,13 @@ package struct ReportOperations {
     let law: LawInForce
     let acts: CentreActs
     let decisions: DecisionOperations
+    let publications: ChangedPublications
 
-    package init(store: CentreStore, law: LawInForce, acts: CentreActs, decisions: DecisionOperations) {
+    package init(
+        store: CentreStore, law: LawInForce, acts: CentreActs, decisions: DecisionOperations,
+        publications: ChangedPublications
+    ) {
+        self.publications = publications
         self.store = store
         self.law = law
         self.acts = acts
@@ -29,7 +34,9 @@ package struct ReportOperations {
     package func add(to handlers: inout Handlers) {
         handlers[.listReports] = { _ throws(NodeError) in .list(try await reportForms()) }
         handlers[.listDueReports] = { call throws(NodeError) in
-            .list(try await reportsDue(from: try call.day("from"), to: try call.day("to")))
+            let (from, to) = (try call.day("from"), try call.day("to"))
+            let due = try await reportsDue(from: from, to: to)
+            return .list(await markingChanged(due, addsOlder: from == nil && to == nil))
         }
         handlers[.runReport] = { call throws(NodeError) in
             let period = try call.required(
@@ -46,7 +53,7 @@ package struct ReportOperations {
                 recounting = try ReportRecounting(
                     question, at: position, limit: try call.limit(), filed: law.current.placed)
             }
-            var report = try await run(question, recounting).answer
+            var report = question.isPublic ? try await published(question) : try await run(question, recounting).answer
             if call.caller.reach != .nation { report.freshness.removeAll { $0.territory != territory } }
             return .value(report)
         }
@@ -120,7 +127,7 @@ package struct ReportOperations {
     }
 
     func runReport(_ question: ReportQuestion) async throws(NodeError) -> ReportRunAnswer {
-        try await run(question).answer
+        question.isPublic ? try await published(question) : try await run(question).answer
     }
 
     /// Returns the sources that a filed report lacks; nil if its form can no longer be counted.
@@ -142,16 +149,17 @@ package struct ReportOperations {
     static let counts = BlockingThread("esep.counts", qos: .default)
 
     /// - Parameter recounting: earlier position to count at; nil for today.
-    private func run(
-        _ question: ReportQuestion, _ recounting: ReportRecounting? = nil
+    func run(
+        _ question: ReportQuestion, _ recounting: ReportRecounting? = nil,
+        as published: PublishedCounts = PublishedCounts()
     ) async throws(NodeError) -> (answer: ReportRunAnswer, tables: [SectionTable]) {
         try await withTaskExecutorPreference(Self.counts) { () throws(NodeError) in
-            try await answer(question, recounting)
+            try await answer(question, recounting, published)
         }
     }
 
     private func answer(
-        _ question: ReportQuestion, _ recounting: ReportRecounting?
+        _ question: ReportQuestion, _ recounting: ReportRecounting?, _ published: PublishedCounts
     ) async throws(NodeError) -> (answer: ReportRunAnswer, tables: [SectionTable]) {
         let (series, countings) = try countings(of: question)
         let isSeries = series.periods.count > 1
@@ -162,7 +170,7 @@ package struct ReportOperations {
         _ = try await acts.vouched(.cards)
         let refused = try acts.refusedTerritories().filter { $0 == question.territory ?? $0 }
         let (position, reports, tables, others, recount) = try await counted(
-            countings, sections, open.plans + (isSeries ? [] : SilentSender.plans(for: last)), recounting,
+            countings, sections, open.plans + (isSeries ? [] : SilentSender.plans(for: last)), recounting, published,
             limit: isSeries ? (Limits.seriesParts, question.territory) : nil)
         let shown = open.shown(reports, answers: others.prefix(open.plans.count))
         let newestReport = reports[series.periods.count - 1]
@@ -185,7 +193,9 @@ package struct ReportOperations {
             edition: newest.edition.from.text, position: position.index.number,
             moment: position.milliseconds.map(Moments.text) ?? "", freshness: Self.freshness(at: position),
             figures: listed.flatMap(\.figures), parts: listed.flatMap(\.parts),
-            checks: found.filter { question.territory == nil || $0.territory == question.territory },
+            checks: found.filter {
+                $0.territory == question.territory ?? $0.territory || question.isPublic && $0.isChange
+            },
             placed: ReportRunAnswer.Placing.all(placed, scales: scales, territory: question.territory))
         if position.openQuestions > 0, (answer.figures.map(\.unit) + answer.parts.map(\.unit)).contains(Self.person) {
             answer.openQuestions = UInt64(position.openQuestions)
@@ -208,14 +218,42 @@ package struct ReportOperations {
         }.map(\.text)
         let unread = try NodeError.translated(store.unread.count())
         if unread > 0 { answer.unreadRecords = UInt64(unread) }
-        answer.refusedTerritories = refused
-        answer.sections = newest.form.sections.map(\.code)
+        (answer.refusedTerritories, answer.sections) = (refused, newest.form.sections.map(\.code))
         answer.section = tables.first { $0.section.code == question.section }.map {
             ReportSection($0, territory: question.territory, language: language)
         }
         answer.recount = recount
+        try addMissingKinds(to: &answer, of: countings.prefix(series.periods.count), question, at: position)
         open.finish(&answer)
         return (answer, tables)
+    }
+
+    /// Adds the territories that are missing only because their loads lack a card kind.
+    private func addMissingKinds(
+        to answer: inout ReportRunAnswer, of countings: ArraySlice<FormCounting>, _ question: ReportQuestion,
+        at position: CountPosition
+    ) throws(NodeError) {
+        guard !position.closedLoads.isEmpty else { return }
+        let kinds = Set(countings.flatMap(\.form.indicators).flatMap(\.countedKinds))
+        let coverage = try KindCoverage(of: kinds, since: countings.map(\.period.firstDay).min(), at: position, store)
+        var earlier: [ReportRunAnswer.MissingPeriod] = []
+        for (place, counting) in zip(1..., countings) {
+            let (period, isLast) = (counting.period.text, place == countings.count)
+            let known =
+                isLast
+                ? answer.missing.map(\.code) : answer.missingEarlier.first { $0.period == period }?.territories ?? []
+            let gaps = coverage.gaps(in: counting.form, of: counting.period).filter {
+                !known.contains($0.territory) && $0.territory == question.territory ?? $0.territory
+            }
+            answer.missingKinds += gaps
+            if isLast {
+                answer.missing.insert(
+                    contentsOf: sources(gaps.map(\.territory), [], counting.edition, question.language), at: 0)
+            } else if !known.isEmpty || !gaps.isEmpty {
+                earlier.append(.init(period: period, territories: (known + gaps.map(\.territory)).sorted()))
+            }
+        }
+        answer.missingEarlier = earlier
     }
 
     /// Returns the periods of a series in which territories are missing.
@@ -344,8 +382,7 @@ package struct ReportOperations {
         }
         let question = ReportQuestion(form: key, period: text, whenComplete: true, isToPlace: true, note: note)
         let (answer, tables) = try await run(question)
-        // V906 reports figures that changed since the last placing. A new placing is the answer to that.
-        if let broken = answer.checks.first(where: { $0.severity == "E" && $0.code != "V906" }) {
+        if let broken = answer.checks.first(where: { $0.severity == "E" }) {
             throw NodeError(
                 .refused,
                 "\(key) is not published: \(broken.code) \(broken.indicator) \(broken.territory), \(broken.message).",
@@ -375,7 +412,7 @@ package struct ReportOperations {
     static let nation = "KZ"
 
     /// Returns the plans of the form as in force at the end of the period.
-    private func counting(
+    func counting(
         _ question: ReportQuestion, _ period: ReportPeriod, hasCuts: Bool
     ) throws(NodeError) -> FormCounting {
         let edition = law.catalogue.edition(on: period.lastDay)
@@ -419,12 +456,12 @@ package struct ReportOperations {
     /// - Parameter limit: maximum number of rows in the breakdowns of a territory, or of all.
     private func counted(
         _ countings: [FormCounting], _ sections: [SectionCounting], _ others: [CountPlan],
-        _ recounting: ReportRecounting?, limit: (parts: Int, territory: String?)?
+        _ recounting: ReportRecounting?, _ published: PublishedCounts, limit: (parts: Int, territory: String?)?
     ) async throws(NodeError) -> (CountPosition, [FinishedReport], [SectionTable], [[CountRow]], ReportRecount?) {
         let plans = countings.flatMap(\.plans) + sections.flatMap(\.plans) + others
         let earlier = try await recounting?.count(plans, of: countings[0], sections, in: store)
         let (position, answers) =
-            if let earlier { (earlier.position, earlier.answers) } else { try NodeError.translated(store.count(plans)) }
+            if let earlier { (earlier.position, earlier.answers) } else { try await published.count(plans, in: store) }
         let territories = Set(position.frontiers.map(\.territory)).sorted()
         var rest = answers[...]
         var parts = 0
@@ -474,14 +511,14 @@ package struct ReportOperations {
     ) -> ReportRunAnswer.Check {
         let rule = edition.rule(defect.code)
         return ReportRunAnswer.Check(
-            code: defect.code, severity: rule?.severity == .warning ? "W" : "E",
+            code: defect.code, severity: rule?.severity == .warning || defect.code == "V906" ? "W" : "E",
             message: rule?.message[language] ?? defect.code,
             indicator: defect.indicator, territory: defect.territory ?? nation, cut: defect.cut,
             expected: defect.expected, found: defect.found)
     }
 
     /// Applies rule V906: figures of a placed period must equal the filed ones.
-    private func changes(of report: FinishedReport, _ tables: [SectionTable], since filed: FiledReport?)
+    func changes(of report: FinishedReport, _ tables: [SectionTable], since filed: FiledReport?)
         -> [ReportDefect]
     {
         guard let filed else { return [] }

@@ -90,6 +90,13 @@ struct ReportRecounting {
     private func answer(_ question: PastCountQuestion, in store: CentreStore) async throws(NodeError) -> PastCount {
         // A wrong position must not wait for other recounts.
         if let refusal = try NodeError.translated(store.refusal(of: position)) { throw error(refusal) }
+        return try await Self.queued { () throws(NodeError) in
+            try NodeError.translated(store.recount(question)).mapError(error).get()
+        }
+    }
+
+    /// Runs a count at an earlier position after those that wait.
+    static func queued<Value: Sendable>(_ count: () throws(NodeError) -> Value) async throws(NodeError) -> Value {
         let place = Self.waiting.add(1, ordering: .relaxed).newValue
         defer { Self.waiting.subtract(1, ordering: .relaxed) }
         guard place <= Self.waitingMost else {
@@ -98,9 +105,7 @@ struct ReportRecounting {
                 remedy: "Try again in a minute.")
         }
         let outcome = await withTaskExecutorPreference(Self.thread) {
-            Result { () throws(NodeError) in
-                try NodeError.translated(store.recount(question)).mapError(error).get()
-            }
+            Result { () throws(NodeError) in try count() }
         }
         return try outcome.get()
     }

@@ -58,6 +58,7 @@ final class CentreService: SignalledNode {
     let destroyedAddressees = DestroyedAddressees()
     let lookWatch = LookWatch()
     let publishedLooks = PublishedLooks()
+    let publications = ChangedPublications()
     let delivery = CredentialDelivery()
     let backups: Backups
     let nodeReports: KnownReports
@@ -203,6 +204,7 @@ final class CentreService: SignalledNode {
         group.addTask(executorPreference: BlockingThread.erasures) { await self.cards.tendForms() }
         group.addTask { await returned.tendReturnedActs() }
         group.addTask { await late.tendLateCards() }
+        group.addTask { await self.reports.comparePublications() }
         group.addTask(executorPreference: BlockingThread.indexing) { await self.recordQueries.tendConflicts() }
     }
 
@@ -418,7 +420,7 @@ extension CentreService {
     }
 
     var reports: ReportOperations {
-        ReportOperations(store: store, law: law, acts: acts, decisions: decisions)
+        ReportOperations(store: store, law: law, acts: acts, decisions: decisions, publications: publications)
     }
 
     var collections: CollectionDelivery {

@@ -64,6 +64,11 @@ struct WaitingWork {
         case .lateForms:
             let late = try await reports.reportsDue(from: nil, to: nil).filter { $0.isLate && $0.lacks == nil }
             return Self.count(late.map { Day(text: $0.due) })
+        case .changedForms:
+            let changed = await reports.changedPublications()
+            var count = WaitingCounts.Count(number: changed.periods.count)
+            count.isPartial = !changed.isComplete
+            return count
         case .missingHolidays:
             let due = ExpiryWarning.dueDayOfHolidays(in: law.current.catalogue.newest, on: today)
             return Self.count(due == nil ? [] : [due])

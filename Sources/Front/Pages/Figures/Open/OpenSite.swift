@@ -6,7 +6,7 @@ import Reports
 /// Public site: files that any web server can serve. No node answers strangers.
 ///
 /// It has full pages for the placed periods of the forms that an officer names. Letters refer to the site for other
-/// forms and for changed periods, too, so these get a `FiledPage`.
+/// forms and for periods that cannot be counted, too, so these get a `FiledPage`.
 package struct OpenSite: Sendable {
     package struct File: Sendable {
         /// Path in the site, such as `kk/1-M/2026-11.html`.

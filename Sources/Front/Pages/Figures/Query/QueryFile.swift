@@ -50,7 +50,10 @@ extension QueryFile {
 extension QueryAnswer: QueryFile {
     package var sheetRows: [[WorkbookWriter.Cell]] {
         let heads = groups.flatMap { [$0.name, $0.label] } + figures.map(\.label)
-        let rows = lines.map { row -> [WorkbookWriter.Cell] in
+        var last = total
+        last.codes = groups.indices.map { $0 == 0 ? "total" : "" }
+        last.labels = groups.map { _ in "" }
+        let rows = (rows + [last]).map { row -> [WorkbookWriter.Cell] in
             let texts = zip(row.codes, row.labels).flatMap { [WorkbookWriter.Cell.text($0), .text($1)] }
             return texts + figures.map { row[$0.name] == .null ? .text("–") : .number(row[$0.name].digits) }
         }

@@ -12,8 +12,9 @@ struct QueryForm {
 
     init(_ request: QueryRequest, _ visit: Visit) {
         func fields(of code: String) -> [QueryField] {
-            let all = visit.catalogue.find(on: visit.today) { $0.kind(code) }.map { QueryField.all(of: $0) } ?? []
-            return all.filter { !$0.isFreeText || visit.may(.showRecord) }
+            let found = visit.catalogue.find(on: visit.today) { edition in edition.kind(code).map { ($0, edition) } }
+            guard let (kind, edition) = found else { return [] }
+            return QueryField.all(of: kind).filter { visit.may(.showRecord) || !$0.isFreeText(of: kind, in: edition) }
         }
         (self.visit, self.request, self.fields) = (visit, request, fields(of: request.kind))
         conditionFields = choices(self.fields)
@@ -118,9 +119,13 @@ struct QueryForm {
         let yes = [("true", visit(Labels.word(for: true)))]
         var links = rows(of: "with", spare: 1).map { select("with\($0)", with, kinds) }
         links += rows(of: "without", spare: 1).map { select("without\($0)", without, kinds) }
+        let keys = [("case", text("Case", "Іс", "Дело")), ("person", text("Person", "Тұлға", "Лицо"))]
+        let usual = text("As in report forms", "Нысандардағыдай", "Как в формах")
+        links.append(select("link", text("Link by", "Байланыс", "Связь"), keys, usual: usual))
         return line(links)
             + line([
-                select("rate", rate, yes), select("sort", text("Sort by", "Сұрыптау", "Сортировка"), orders),
+                select("rate", rate, yes), select("share", text("Share, %", "Үлесі, %", "Доля, %"), yes),
+                select("sort", text("Sort by", "Сұрыптау", "Сортировка"), orders),
                 select("ascending", text("Smallest first", "Өсу ретімен", "По возрастанию"), yes),
                 input("top", text("Maximum number of rows", "Ең көп жол саны", "Строк, не более")),
             ])

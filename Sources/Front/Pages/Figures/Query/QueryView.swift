@@ -12,8 +12,17 @@ struct QueryView {
         let drawings = [chart, map].filter { !$0.isEmpty }
         return """
             \(answer.remarks)\("<div class=\"cols even\">\(drawings)</div>", if: !drawings.isEmpty)\
-            <div class="panel after">\(table.html)\(answer.downloads(visit))</div>
+            <div class="panel after">\(table.html)\(answer.downloads(visit))\(enclosure)</div>
             """
+    }
+
+    private var enclosure: HTML {
+        let words = Labels(
+            en: "To enclose this result in the answer to a request, copy this query into the decision:",
+            kk: "Осы нәтижені сұрау салуға жауапқа қоса беру үшін мына мәтінді шешімге көшіріңіз:",
+            ru: "Чтобы приложить этот результат к ответу на запрос, скопируйте этот текст в решение:")
+        return visit.may(.answerProceeding)
+            ? "<p class=\"note\">\(visit(words)) <code>\(request.arguments)</code></p>" : .empty
     }
 
     private var measure: String { answer.figures.first?.label ?? "" }
@@ -39,7 +48,7 @@ struct QueryView {
             let content: HTML =
                 switch figure.name {
                 case "change", "percent": FormView.coloured(amount, visit)
-                case "rate": "\(visit.amount(amount))"
+                case "rate", "share": "\(visit.amount(amount))"
                 default: request.cards(of: row, isCompared: figure.name == "compared").linked(amount, visit)
                 }
             return "<td>\(content)</td>"
@@ -56,12 +65,27 @@ struct QueryView {
         return Dictionary(known) { Amount($0.unscaled + $1.unscaled, scale: $0.scale) }
     }
 
+    /// Returns the steps of the period from the first row to the last, also those without a row.
+    private func axis(of group: Int) -> [String] {
+        let own = answer.rows.filter { $0.codes != $0.comparedCodes }.compactMap {
+            FactBucket.days(named: $0.codes[group])
+        }
+        guard let bucket = FactBucket(rawValue: answer.groups[group].name),
+            let first = own.map(\.numbers.lowerBound).min(),
+            let last = own.map(\.numbers.upperBound).max()
+        else { return [] }
+        let starts = sequence(first: first) { bucket.range(holding: $0).upperBound + 1 }
+        return starts.prefix(QueryRequest.cellsMost).prefix { $0 <= last }.map(bucket.code)
+    }
+
     private var chart: HTML {
         guard let group = answer.groups.firstIndex(where: { FactBucket.calendar.map(\.rawValue).contains($0.name) })
         else { return .empty }
-        let codes = Set(answer.rows.map { $0.codes[group] }).subtracting([""]).sorted()
+        let codes = axis(of: group)
         let lines = [("value", request.period), ("compared", request.compare)].map { figure, period in
-            let sums = sums(figure, by: group)
+            var sums = sums(figure, by: group)
+            // A point without some territories would look like a fall.
+            for row in answer.rows where row.partial.contains(figure) { sums[row.codes[group]] = nil }
             let name = request.compare == nil ? "" : String((period ?? "").prefix(7))
             return LineChart.Line(name: name, values: codes.map { sums[$0]?.double }, isMain: figure == "value")
         }.filter { $0.values.contains { $0 != nil } }

@@ -1,0 +1,31 @@
+import Law
+import Storage
+
+/// Timeliness of zero reports, which have no facts. The first one at level 7 creates the table.
+struct ZeroReportRows {
+    let connection: Connection
+
+    func insert(_ record: DescribedRecord, anchor: Int64) throws {
+        guard record.legacyDay == nil else { return }
+        try connection.execute(
+            """
+            CREATE TABLE IF NOT EXISTS zero_report(
+                day INTEGER NOT NULL, record INTEGER NOT NULL, sender TEXT NOT NULL, is_late INTEGER NOT NULL,
+                PRIMARY KEY(day, record)) WITHOUT ROWID
+            """)
+        let isLate = record.edition.isLate(record.kind, values: record.values, isZero: true, received: record.accounted)
+        try connection.statement("INSERT OR IGNORE INTO zero_report VALUES(?, ?, ?, ?)")
+            .run(Int64(record.accounted.number), anchor, record.sender, isLate)
+    }
+
+    /// Returns the uncancelled reports that were accepted on these days.
+    func all(in days: ClosedRange<Day>) throws -> [(sender: String, territory: String, isLate: Bool)] {
+        guard try connection.holds("SELECT 1 FROM sqlite_schema WHERE name = ?", "zero_report") else { return [] }
+        return try connection.rows(
+            """
+            SELECT zero.sender, record.territory, zero.is_late FROM zero_report AS zero
+            CROSS JOIN record ON record.at = zero.record WHERE zero.day BETWEEN ? AND ? AND record.state <> ?
+            """, Int64(days.lowerBound.number), Int64(days.upperBound.number), RecordStatus.cancelled.rawValue
+        ) { ($0.text(0), $0.text(1), $0.integer(2) != 0) }
+    }
+}

@@ -1,0 +1,32 @@
+/// Period of a zero report: `2026-03`, `2026-Q1`, `2026-H1` or `2026`.
+package struct ZeroPeriod: Sendable {
+    package let year: Int
+    /// First month, from 1, and the number of months.
+    package let first: Int
+    package let months: Int
+
+    static let path = "period"
+
+    /// Voters count zero reports by their periods, so this accepts exactly what the first release accepts.
+    package init?(_ text: String) {
+        func number(_ digits: Substring) -> Int? {
+            digits.utf8.allSatisfy { (48...57).contains($0) } ? Int(digits) : nil
+        }
+        let parts = text.split(separator: "-", omittingEmptySubsequences: false)
+        guard [[4], [4, 2]].contains(parts.map(\.utf8.count)), let year = number(parts[0]), (1900...2199).contains(year)
+        else { return nil }
+        let tail = parts.dropFirst().first
+        let months = tail == nil ? 12 : tail?.first == "Q" ? 3 : tail?.first == "H" ? 6 : 1
+        guard let ordinal = number(tail?.dropFirst(months == 1 ? 0 : 1) ?? "1"), (1...12 / months).contains(ordinal)
+        else { return nil }
+        (self.year, first, self.months) = (year, (ordinal - 1) * months + 1, months)
+    }
+
+    package init?(in values: Values, of kind: CardKind) {
+        self.init(kind.field(path: Self.path).flatMap { values.text($0.number) } ?? "")
+    }
+
+    /// First day of the last month.
+    var lastMonth: Day { Day(year: year, month: first + months - 1, day: 1) }
+    var lastDay: Day { lastMonth.adding(months: 1).adding(days: -1) }
+}

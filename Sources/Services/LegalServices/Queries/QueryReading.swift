@@ -1,0 +1,115 @@
+import CentreState
+import Consensus
+import Contract
+import Law
+import NodeBase
+import Records
+import Replication
+import Reports
+import Storage
+import StoreBase
+
+/// Counts or records of a query from one snapshot of the centre, with their coverage.
+struct QueryReading {
+    let plan: QueryPlan
+    let position: CountPosition
+    /// Anchors of each listed plan.
+    let records: [[Int64]]
+    private(set) var coverage: QueryCoverage
+    let hasUnread: Bool
+    /// Reason why the cards show the request to be invalid.
+    let refusal: NodeError?
+    private var counts: [QueryCounts] = []
+
+    /// - Parameter listed: plans whose records are wanted; empty for a count.
+    static func of(_ plan: QueryPlan, listing listed: [CountPlan] = [], _ centre: RecordQueries) async throws(NodeError)
+        -> Self
+    {
+        try await withTaskExecutorPreference(ReportOperations.counts) { () throws(NodeError) in
+            try await Self(plan, listing: listed, centre)
+        }
+    }
+
+    private init(_ plan: QueryPlan, listing listed: [CountPlan], _ centre: RecordQueries) async throws(NodeError) {
+        let store = centre.store
+        let refused = try centre.acts.refusedTerritories().filter(plan.includes(territory:))
+        let counted = listed.isEmpty ? plan.plans.map(QueryCounts.plans) : []
+        let found = try NodeError.translated(
+            store.query(counting: counted.flatMap(\.self) + plan.probes.map(\.plan), listing: listed))
+        (self.plan, position, records) = (plan, found.position, found.records)
+        var rest = found.rows[...]
+        for plans in counted {
+            counts.append(QueryCounts(Array(rest.prefix(plans.count)), plan.articles))
+            rest.removeFirst(plans.count)
+        }
+        refusal = zip(plan.probes, rest).first { $0.needsCards != ($1.first?.value ?? 0 > 0) }?.0.error
+        hasUnread = try NodeError.translated(store.unread.count()) > 0
+        let kinds = [plan.fields.kind.code] + plan.links.map(\.kind.code)
+        let first = plan.days.covered.map { $0.firstDay ?? Day(.min) }.min()
+        let stated = try KindCoverage(of: Set(kinds), since: first, at: found.position, store)
+        let (starts, edition) = (stated[kinds[0]].firstDays, plan.fields.edition)
+        let territories = Set(edition.regions.map(\.code) + starts.keys).filter(plan.includes(territory:)).sorted()
+        let ofRegion = territories.filter(plan.includes(region:))
+        coverage = QueryCoverage(
+            territories: ofRegion.isEmpty ? territories : ofRegion, frontiers: found.position.frontiers,
+            contacts: centre.acts.contacts, edition: edition, today: SystemClock.today, kinds: kinds, stated: stated,
+            starts: starts, refused: refused)
+        if starts.contains(where: { $0.value > first ?? .last && stated[kinds[0]].isInferred($0.key) }) {
+            try inferStarts(store)
+        }
+        try countTerritories(store)
+    }
+
+    private mutating func inferStarts(_ store: CentreStore) throws(NodeError) {
+        var months = plan.count(of: plan.fields.kind.code, .always)
+        months.groups = [.territory, .buckets(of: plan.days.column, .month)]
+        for row in try NodeError.translated(store.count(months)) {
+            guard case .text(let code) = row.groups[0], case .integer(let day) = row.groups[1] else { continue }
+            coverage.starts[code] = min(coverage.starts[code] ?? .last, Day(Int32(clamping: day)))
+        }
+    }
+
+    /// Rates, changes and charts must know which territories have cards despite a gap.
+    private mutating func countTerritories(_ store: CentreStore) throws(NodeError) {
+        let time = plan.groups.filter { $0.column == plan.days.column }
+        guard !counts.isEmpty, plan.request.rate || counts.count > 1 || !time.isEmpty else { return }
+        let hasGaps = plan.days.covered.contains { days in
+            guard let first = days.firstDay else { return true }
+            let lacking = coverage.lacking(in: days).union(
+                coverage.lacking(in: RangeSet(first..<first.adding(days: 1))))
+            return !lacking.isDisjoint(with: coverage.starts.keys)
+        }
+        guard hasGaps else { return }
+        let plans = plan.plans.map {
+            CountPlan(
+                kind: $0.kind, test: $0.test, accounted: nil, joins: $0.joins, measure: .rows,
+                groups: [.territory] + time.map(\.group))
+        }
+        for (period, rows) in try NodeError.translated(store.count(plans)).answers.enumerated() {
+            counts[period].addTerritories(rows)
+        }
+    }
+
+    func answer(in language: Language) throws(NodeError) -> QueryAnswer {
+        if let refusal { throw refusal }
+        var table = QueryTable(plan, coverage, counts)
+        let rows = try table.rows()
+        let words = QueryWords(plan: plan, coverage: coverage, language: language)
+        var answer = QueryAnswer()
+        answer.total = table.total()
+        answer.rows = rows.prefix(Int(clamping: plan.request.top ?? .max)).map { row in
+            var row = row
+            row.labels = zip(plan.groups, row.codes).map { $0.label(of: $1, in: plan.fields.edition, language) }
+            return row
+        }
+        answer.groups = plan.groups.map { .init(name: $0.name, label: $0.labels[language]) }
+        answer.omitted = UInt64(rows.count - answer.rows.count)
+        (answer.position, answer.moment) = (position.index.number, position.milliseconds.map(Moments.text) ?? "")
+        (answer.title, answer.figures, answer.missing, answer.notes) = (
+            words.title, words.figures, words.missing, words.notes
+        )
+        answer.gaps = words.gaps(omitted: Int(answer.omitted), hasUnread: hasUnread)
+        answer.gaps += words.gaps(unstated: counts.map(\.total.unstated), incomparable: table.incomparable)
+        return answer
+    }
+}

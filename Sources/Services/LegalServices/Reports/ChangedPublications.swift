@@ -1,0 +1,96 @@
+import Contract
+import Law
+import NodeBase
+import Records
+import Reports
+import StoreBase
+import Synchronization
+
+/// Published reports whose figures differ from the present cards. A comparison counts every publication, so it runs
+/// in the background, and only at a node that is asked for the result.
+package final class ChangedPublications: Sendable {
+    fileprivate struct State {
+        var changed: [FiledReport] = []
+        /// False until a comparison has covered all publications.
+        var isComplete = false
+        /// Numbers of the latest request, and of the latest one before the last finished comparison.
+        var requested = 0
+        var served = 0
+        /// True if a comparison takes so long that it runs on a schedule.
+        var isSlow = false
+    }
+
+    fileprivate let state = Mutex(State())
+    fileprivate let requests = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
+
+    package init() {}
+}
+
+extension ReportOperations {
+    /// Requests a comparison, and waits half a second for it. Otherwise returns the last result.
+    package func changedPublications() async -> (periods: [(form: String, period: String)], isComplete: Bool) {
+        guard law.current.placed != FiledReports() else { return ([], true) }
+        let request = publications.state.withLock { state in
+            state.requested += 1
+            return state.requested
+        }
+        publications.requests.continuation.yield()
+        for _ in 0..<50 where publications.state.withLock({ $0.served < request && !$0.isSlow }) {
+            try? await Task.sleep(for: .milliseconds(10))
+        }
+        let (state, placed) = (publications.state.withLock { $0 }, law.current.placed)
+        let unrevised = state.changed.filter { placed.revisions(form: $0.form, period: $0.period).last?.report == $0 }
+        return (unrevised.map { ($0.form, $0.period) }, state.isComplete)
+    }
+
+    /// Runs the requested comparisons. Slow ones repeat by themselves, and take a twentieth of the time.
+    package func comparePublications() async {
+        for await _ in publications.requests.stream {
+            let (request, start) = (publications.state.withLock { $0.requested }, ContinuousClock.now)
+            let (changed, isComplete) = await differingFilings()
+            let duration = ContinuousClock.now - start
+            let isSlow = duration > .seconds(10)
+            publications.state.withLock {
+                ($0.changed, $0.isComplete, $0.served, $0.isSlow) = (changed, isComplete, request, isSlow)
+            }
+            guard isSlow, (try? await Task.sleep(for: duration * 19)) != nil else { continue }
+            publications.requests.continuation.yield()
+        }
+    }
+
+    private func differingFilings() async -> (changed: [FiledReport], isComplete: Bool) {
+        let placed = law.current.placed
+        var (changed, isComplete): ([FiledReport], Bool) = ([], true)
+        for form in Set(law.catalogue.editions.flatMap(\.forms).map(\.key)).sorted() {
+            for period in placed.periods(of: form) where !Task.isCancelled {
+                let answer = try? await run(ReportQuestion(form: form, period: period, isToPlace: true)).answer
+                isComplete = isComplete && answer != nil
+                guard answer?.checks.contains(where: \.isChange) == true else { continue }
+                changed += placed.revisions(form: form, period: period).suffix(1).map(\.report)
+            }
+        }
+        return (changed, isComplete)
+    }
+
+    /// - Parameter addsOlder: true to add the changed publications that the rows lack.
+    func markingChanged(_ rows: [ReportDueAnswer], addsOlder: Bool) async -> [ReportDueAnswer] {
+        var rows = rows
+        for (key, text) in await changedPublications().periods {
+            if let place = rows.firstIndex(where: { $0.form == key && $0.period == text }) {
+                rows[place].isChanged = true
+            } else if addsOlder, let period = ReportPeriod(text),
+                let first = law.current.placed.revisions(form: key, period: text).first
+            {
+                let edition = law.catalogue.edition(on: period.lastDay)
+                let due = edition.form(key).flatMap {
+                    ReportSchedule.dueDay(of: $0, period: period, calendar: edition.calendar)
+                }
+                var row = ReportDueAnswer(
+                    form: key, period: text, due: (due ?? first.act.date).text, isLate: false, lacks: nil)
+                (row.placed, row.isChanged) = (first.act.date.text, true)
+                rows.append(row)
+            }
+        }
+        return rows
+    }
+}
