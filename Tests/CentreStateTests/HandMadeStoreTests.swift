@@ -123,8 +123,8 @@ struct HandMadeStoreTests {
             }
         }
         let written = kind.field(role: .documentDay)?.number ?? 0
-        let late = row.isLate ? -200 : 0
-        values.append(FieldValue(field: written, value: .day(row.day.adding(days: late))))
+        values.append(FieldValue(field: written, value: .day(row.day)))
+        if row.isLate { values.append(FieldValue(field: kind.termStarts[0], value: .day(row.day.adding(days: -200)))) }
         return Values(values).all
     }
 

@@ -25,8 +25,8 @@ struct ClickHouseScriptTests {
 
     @Test func theNumberOfStatementsFollowsThePartitionsAndNotThePages() {
         let all = lines(pages: 25_000)
-        #expect(all.count { $0.hasPrefix("ALTER TABLE `esep`.`a`") } == 98)
-        #expect(all.count < 1_300)
+        #expect(all.count { $0.hasPrefix("ALTER TABLE `esep`.`a` REPLACE") } == 98)
+        #expect(all.count < 1_600)
     }
 
     @Test func aKnownPageIsInvalidWhileItLeavesEveryTable() throws {

@@ -121,7 +121,8 @@ struct CheckedGenerationTests {
     @Test func everyErrorRuleHasAFaultInOrBesideTheLines() throws {
         let lines = Set(Self.faults.map(\.expectedCode))
         let beside = try Stories.embedded().beside.rules
-        let errors = try Self.decidedErrors()
+        // V906 only warns in a report, but refuses a revision without a note.
+        let errors = try Self.decidedErrors().union(["V906"])
         #expect(lines.isDisjoint(with: beside))
         #expect(lines.union(beside) == errors, "\(lines.union(beside).symmetricDifference(errors))")
         print("faults: \(Self.faults.count) of lines for \(lines.count) rules, beside the lines \(beside.count) rules")

@@ -42,7 +42,12 @@ struct EngineRule: Sendable {
         EngineRule("V002", "sender_subject", context: { $0.standing = { _ in .unknown } }),
         EngineRule("V003", "signature", context: { $0.standing = { _ in .certified } }),
         EngineRule("V005", "event_date", ("event_date", .text("2031-01-01"))),
-        EngineRule("V006", "doc_date", context: { $0.receivedMilliseconds += 400 * 86_400_000 }),
+        EngineRule("V006") { kind, example in
+            let sound = kind.code == "IN-1" ? example.setting("doc_date", example["act_date"]) : example
+            return kind.termStarts.compactMap { kind.field($0) }.map { start in
+                Case(path: start.path, broken: example, sound: sound, change: { $0.receivedMilliseconds += 400 * 86_400_000 })
+            }
+        },
         EngineRule("V007", "region", ("region", .text("KZ-99"))),
         EngineRule("V008", "colour", ("colour", .text("red"))),
         EngineRule("V009", "official", ("official", nil)),

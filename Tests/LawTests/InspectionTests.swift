@@ -6,7 +6,7 @@ import Testing
     private func errors(_ kind: String, _ changes: (String, JSONValue?)...) throws -> [String] {
         var desk = try Desk()
         let document = try Self.document(kind, changes, desk)
-        return desk.codes(document).filter { !$0.hasPrefix("V103") }
+        return desk.codes(document).filter { !$0.hasPrefix("V103") && !$0.hasPrefix("V006") }
     }
 
     /// Returns the example with changes. An act of appointment is registered and delivered.

@@ -26,6 +26,19 @@ extension ReportRunAnswer {
             let causes = figure.territory == "KZ" ? gaps[figure.period]?.subtracting(["KZ"]) : [figure.territory]
             if complete.isEmpty || causes?.isSubset(of: complete) != true { report.figures[place].value = .null }
         }
+        // A territory without decisions adds only to the divisor of a national share.
+        let lacking = Set(missingKinds.flatMap { gap in gap.indicators.map { [gap.period, $0, gap.territory] } })
+        func key(_ figure: Figure) -> [String] { [figure.period ?? period, figure.indicator, figure.territory] }
+        let zeros = figures.filter { $0.unit == "PERCENT" && Self.isZero($0.value) && lacking.contains(key($0)) }
+        let diluted = Set(zeros.flatMap { [key($0), [$0.period ?? period, $0.indicator, "KZ"]] })
+        if !diluted.isEmpty {
+            for place in figures.indices where diluted.contains(key(figures[place])) {
+                report.figures[place].value = .null
+            }
+            for place in parts.indices where diluted.contains(key(parts[place].figure)) {
+                report.parts[place].value = .null
+            }
+        }
         if let section, gaps[last]?.contains(section.territory) == true {
             for (place, row) in section.rows.enumerated() {
                 report.section?.rows[place].values = row.values.map { $0 == 0 ? nil : $0 }

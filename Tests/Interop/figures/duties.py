@@ -56,13 +56,13 @@ def test_a_request_is_answered_with_a_query_and_extended_from_its_deadline(count
         return country.run("desk", "answer", number, "--language", "en")
 
     take(first, "outcome=EXTENDED", "why=Many territories")
-    usual, extended = (country.json("desk", "show", number)["line"]["until"] for number in (second, first))
+    usual, extended = (country.json("desk", "show", number)["until"] for number in (second, first))
     assert usual < "2027-01-15" < "2027-01-26" < extended, (usual, extended)
     for query in [], ["query=CR-1 --list"], ["query=CR-1 --where marks=DRUNKK"], ["query=CR-1 --by case_user"]:
         take(first, "outcome=ANSWERED", *query, status=1)
     days = "--period 2026-03-01..2026-03-15"
     assert "theft: 4\n" in answer(first, f"query=CR-1 --where 'territory=KZ-39' {days} --by articles.code")
-    assert "Total: 5\n" in answer(second, "query=CR-2 --where territory=KZ-39")
+    assert "Total: 5 / –\n" in answer(second, "query=CR-2 --where territory=KZ-39 --by status --share")
     assert "in the enclosure" in answer(third, "overruled=A workbook is attached")
 
 
@@ -73,13 +73,15 @@ def test_senders_are_ranked_by_the_day_of_the_act_and_silent_ones_come_first(cou
         [
             country.card("CR-1", "postdated", "2026-06-03", 6, sender_subject="LATE", doc_date=NOW),
             country.card("CR-1", "prompt", NOW, 7, sender_subject="PROMPT"),
-            zero | {"doc_id": "june", "sender_subject": "ZERO", "period": "2026-06"},
+            zero | {"doc_id": "october", "sender_subject": "ZERO", "period": "2026-10"},
             zero | {"doc_id": "ahead", "sender_subject": "ZERO", "period": "2027"},
+            zero | {"doc_id": "repeated", "sender_subject": "ZERO", "period": "2026-10"},
         ]
     )
-    assert ["V006" in str(one) for one in receipts] == [True, False, True, False] and "V808" in str(receipts[3])
+    assert ["V006" in str(one) for one in receipts[:4]] == [True, False, True, False] and "V808" in str(receipts[3])
     country.run("record", "correct", receipts[0]["number"], "--set", f"registered_at={NOW} 09:00", "--reason", "ERR")
     lines = country.get("punctuality?period=2026-Q4")
     ranked = [(one["sender"], one["missing"], one["late"], one["late_zero_reports"]) for one in lines]
     assert ranked[:3] == [("SILENT", 1, 0, 0), ("LATE", 0, 1, 0), ("ZERO", 0, 0, 1)], ranked
     assert ("PROMPT", 0, 0, 0) in ranked
+    assert "SILENT" in country.count("CR-1", period="2026-11")["gaps"][-1]

@@ -80,7 +80,9 @@ def restrict_and_expire(country):
     (edition / "storage_terms.json").write_text(json.dumps({"terms": terms}))
     country.run("catalogue", "enact", str(edition), *ACT)
     second = country.session("dpo", 2)
-    status, response = country.ask("personal", nodes.ACT | {"verb": "destroy", "expired": True}, "dpo")
+    expired = [one["number"] for one in country.json("personal", "expired")["records"] if one["state"] == "ready"]
+    order = nodes.ACT | {"verb": "destroy", "expired": True, "records": expired[:200]}
+    status, response = country.ask("personal", order, "dpo")
     assert (request := re.search(r"Request (\d+) is stored", response.get("detail", ""))), response
     status, response = country.centre.ask("POST", f"/v1/approvals/{request[1]}", {"verb": "approve"}, second)
     assert status < 300, response

@@ -48,11 +48,13 @@ def test_missing_days_have_dashes_however_they_are_chosen(country):
         found = cells(country.count("CR-1", where, by=["territory"]))
         assert (found["KZ-39"], found["KZ-75"]) == (0, None), where
     assert country.count("CR-1", "counted_on<2025", "region=KZ-75")["total"]["value"] is None
+    assert country.count("CR-1", "registered_at=2023", "territory=KZ-75", by=["day"])["total"]["value"] is None
     assert cells(country.count("CR-1", HERE, "year=2020..2022", by=["year"])) == {"2020": None, "2021": 1, "2022": 0}
 
 
 def test_a_load_covers_only_its_own_card_kinds(country):
     assert country.count("RA-2", HERE, period="2022")["total"]["value"] is None
+    assert country.count("RA-2", HERE)["total"]["value"] is None
     assert any("kinds: RA-2" in gap for gap in country.count("RA-1", HERE, without=["RA-2"])["gaps"])
     text = country.run("report", "run", "DTP-1", "--period", "2023", "--territory", "KZ-39", "--format", "csv")
     values = {row["unit"]: row["value"] for row in reversed(list(csv.DictReader(text.splitlines())))}
@@ -72,7 +74,7 @@ def test_rates_changes_and_charts_allow_for_a_missing_territory(country):
 def test_comparisons_pair_calendar_dates_and_week_numbers(country):
     result = country.count("CR-1", HERE, period="2025", compare="2024", by=["day"])
     rows = [(*row["codes"], *row["compared_codes"], row["value"]) for row in result["rows"] if row["compared"]]
-    assert rows == [("2024-02-29", "2024-02-29", None), ("2025-03-01", "2024-03-01", 1)], rows
+    assert rows == [("(2024-02-29)", "2024-02-29", None), ("2025-03-01", "2024-03-01", 1)], rows
     assert cells(country.count("CR-1", HERE, period="2025", compare="2021", by=["week"]), "compared")["2025-W01"] == 1
 
 
@@ -96,6 +98,8 @@ def test_a_query_without_a_true_answer_is_refused(country):
         ({"with": ["CR-1"]}, "to itself"),
         ({"with": ["CR-3"], "without": ["CR-3"]}, "combined"),
         ({"link": "case"}, "requires with"),
+        ({"where": ["CR-2.minor=true"]}, "--with CR-2"),
+        ({"where": ["articles.part=02"]}, "not valid"),
         ({"share": True}, "requires by"),
         ({"where": ["month=2026-03"], "period": "2026", "compare": "2025"}, "No day"),
         ({"where": ["articles.part=1..3"]}, "no order"),

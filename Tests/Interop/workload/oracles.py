@@ -259,7 +259,7 @@ def check_export(state):
                 state.fail("an export states its caveats", caveat, line)
 
 
-def check_queries(state):
+def check_links(state):
     centre, year = state.network.centre, str(TODAY.year)
     figures = centre.get("reports/1-M", period=year)["figures"]
     form = {one["indicator"]: one["value"] for one in figures if one["territory"] == "KZ"}
@@ -287,7 +287,7 @@ def check_all_reads(state):
         centre.get(path)
     for target in "postgresql", "clickhouse":
         list(centre.pages("feed", database="test", format=target))
-    check_queries(state)
+    check_links(state)
     check_export(state)
     for node in state.network.nodes.values():
         list(node.pages("records", about="true"))

@@ -1,4 +1,5 @@
 import Law
+import Reports
 import Storage
 
 /// Timeliness of zero reports, which have no facts. The first one at level 7 creates the table.
@@ -6,7 +7,10 @@ struct ZeroReportRows {
     let connection: Connection
 
     func insert(_ record: DescribedRecord, anchor: Int64) throws {
-        guard record.legacyDay == nil else { return }
+        guard record.legacyDay == nil,
+            let period = ZeroPeriod(in: record.values, of: record.kind).map(ReportPeriod.init(of:)),
+            SubmissionCounts.month(of: period.lastDay) <= SubmissionCounts.month(of: record.accounted)
+        else { return }
         try connection.execute(
             """
             CREATE TABLE IF NOT EXISTS zero_report(
@@ -15,16 +19,17 @@ struct ZeroReportRows {
             """)
         let isLate = record.edition.isLate(record.kind, values: record.values, isZero: true, received: record.accounted)
         try connection.statement("INSERT OR IGNORE INTO zero_report VALUES(?, ?, ?, ?)")
-            .run(Int64(record.accounted.number), anchor, record.sender, isLate)
+            .run(Int64(period.lastDay.number), anchor, record.sender, isLate)
     }
 
-    /// Returns the uncancelled reports that were accepted on these days.
+    /// Returns the uncancelled reports whose periods end on these days. A repeated report counts once.
     func all(in days: ClosedRange<Day>) throws -> [(sender: String, territory: String, isLate: Bool)] {
         guard try connection.holds("SELECT 1 FROM sqlite_schema WHERE name = ?", "zero_report") else { return [] }
         return try connection.rows(
             """
-            SELECT zero.sender, record.territory, zero.is_late FROM zero_report AS zero
+            SELECT zero.sender, record.territory, min(zero.is_late) FROM zero_report AS zero
             CROSS JOIN record ON record.at = zero.record WHERE zero.day BETWEEN ? AND ? AND record.state <> ?
+            GROUP BY zero.day, zero.sender, record.territory, record.kind
             """, Int64(days.lowerBound.number), Int64(days.upperBound.number), RecordStatus.cancelled.rawValue
         ) { ($0.text(0), $0.text(1), $0.integer(2) != 0) }
     }

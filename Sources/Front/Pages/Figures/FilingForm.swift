@@ -82,7 +82,8 @@ struct FilingForm: Page {
     /// and not named. The note of a revision must also say the reason, so nothing is proposed.
     private static func proposedNote(_ figures: FormFigures?, _ visit: Visit) -> String {
         guard let figures, figures.report.placed.isEmpty else { return "" }
-        let behind = figures.incomplete.intersection(figures.report.freshness.map(\.territory))
+        let behind = figures.incomplete.subtracting(figures.report.missingKinds.map(\.territory)).intersection(
+            figures.report.freshness.map(\.territory))
         guard !behind.isEmpty else { return "" }
         let codes = behind.sorted().joined(separator: ", ")
         return visit(Labels(en: "without \(codes)", kk: "\(codes) деректерінсіз", ru: "без данных \(codes)"))

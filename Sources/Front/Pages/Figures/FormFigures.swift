@@ -143,6 +143,16 @@ struct FormFigures: Sendable {
 
     /// Codes of the territories whose figures lack data, also if only one body owes cards.
     var territoriesLackingData: Set<String> { Set(report.missing.map(\.territory)) }
+
+    /// Returns the missing sources without territories that lack only card kinds of other indicators.
+    func missing(in indicator: String) -> [ReportRunAnswer.MissingSource] {
+        let complete = report.missingKinds.filter { !$0.indicators.contains(indicator) }.map(\.territory)
+        return report.missing.filter { !complete.contains($0.code) }
+    }
+
+    func incomplete(in indicator: String) -> Set<String> {
+        Set(missing(in: indicator).filter(\.isTerritory).map(\.code))
+    }
 }
 
 extension FormFigures.Place {

@@ -153,7 +153,8 @@ extension FormView {
         let title = visit(Self.bySettlement)
         let missing =
             figures.report.unfinished.isEmpty
-            ? figures.incomplete : figures.incomplete.subtracting(figures.territories + [figures.whole])
+            ? figures.incomplete(in: figures.chosen.code)
+            : figures.incomplete.subtracting(figures.territories + [figures.whole])
         let drawn = map.counts(circles, sentence: title + ": " + chosenName, missing: missing) { visit.number($0) }
         let count = visit.number(lost)
         let words = Labels(
@@ -195,7 +196,7 @@ extension FormView {
         }
         guard changes.count > 1 else { return .empty }
         let title = visit(Self.changed)
-        let growing = isPublic ? [] : figures.incomplete.intersection(territories)
+        let growing = isPublic ? [] : figures.incomplete(in: figures.chosen.code).intersection(territories)
         let drawn = map.changes(
             changes, growing: growing, growingWords: visit(Self.growing), sentence: title + ": " + chosenName)
         return FigureDrawing(title: title, drawing: drawn, note: visit(Self.notBoundaries)).html

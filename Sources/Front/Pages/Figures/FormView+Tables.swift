@@ -86,7 +86,7 @@ extension FormView {
         let heads: [HTML] =
             [head(visit(CommonWords.territory), order: .name)]
             + columns.map { $0.isBar ? "<td class=\"share\"></td>" : head($0.name, order: $0.order) }
-        let incomplete = figures.territoriesLackingData
+        let incomplete = Set(figures.missing(in: chosen.code).map(\.territory))
         let rows: [HTML] = sorted.map { territory, name in
             let cells = columns.map { Self.cell($0, territory) }
             let mark = Self.mark(incomplete.contains(territory) ? visit(Self.isIncomplete) : "")

@@ -189,12 +189,13 @@ struct SenderLeague: NodeCommand {
         guard let counts: [PunctualityAnswer] = try await fetchAll(.listPunctuality, query: query) else { return }
         var table = Table(
             .text("sender"), .text("name"), .text("territory"), .number("cards"), .number("late"), .number("refused"),
-            .number("zero reports"), .number("missing"), .number("on time, %"))
+            .number("zero reports"), .number("of these late"), .number("missing"), .number("on time, %"))
         let shares = Dictionary(uniqueKeysWithValues: SenderRanking(counts).lines.map { ($0.sender, $0.inTime) })
         for one in counts {
             table.add(
                 one.sender, one.name, one.territory, String(one.cards), String(one.late), String(one.refused),
-                String(one.zeroReports), String(one.missing), String(shares[one.sender] ?? 0))
+                String(one.zeroReports), String(one.lateZeroReports), String(one.missing),
+                String(shares[one.sender] ?? 0))
         }
         Console.say(table.text)
     }

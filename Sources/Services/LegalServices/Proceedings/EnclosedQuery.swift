@@ -46,10 +46,10 @@ struct EnclosedQuery {
     func answer(_ centre: RecordQueries, _ language: Language) async throws(NodeError) -> ReleaseAnswer {
         var result = try await QueryReading.of(plan, centre).answer(in: language)
         // Rows exist only where there are cards, so a rounded zero would stand for one or two persons.
-        if plan.publicRule != .exact {
+        if plan.publicRule == .rounded {
             result.rows.removeAll { row in [row.value, row.compared].allSatisfy { $0 == .null || $0 == .integer(0) } }
-            result.notes.append(PublicRule.words[language])
         }
+        if plan.publicRule != .exact { result.notes.append(PublicRule.words[language]) }
         var total = result.total
         total.labels = [Labels(en: "Total", kk: "Барлығы", ru: "Всего")[language]]
         let rows = (result.rows + [total]).map { row in

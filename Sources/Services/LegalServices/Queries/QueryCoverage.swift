@@ -1,6 +1,7 @@
 import CentreState
 import Law
 import Records
+import Reports
 import Roles
 
 /// Days for which the centre has the cards of each territory in a query.
@@ -18,6 +19,10 @@ struct QueryCoverage {
     var starts: [String: Day]
     /// Territories of the query that have a refused log.
     let refused: [String]
+    /// Territories that lack `QueryDays.others`.
+    var lackingOtherDays: Set<String> = []
+    /// Agencies that owe cards of these kinds for the chosen months.
+    var silent: [SilentSender] = []
 
     /// Returns the territories whose cards of these days are missing, wholly or in part. Today's are not expected yet.
     func lacking(in days: RangeSet<Day>) -> Set<String> {
@@ -42,7 +47,7 @@ struct QueryCoverage {
             for range in ranges(of: days) { found.formUnion(own.uncovered(in: range).filter { !own.isInferred($0) }) }
             found.formUnion(beginningLater(kind, in: days))
         }
-        return found.intersection(territories)
+        return found.union(lackingOtherDays).intersection(territories)
     }
 
     /// Returns the kinds that are missing although a load covers the days.
@@ -53,10 +58,10 @@ struct QueryCoverage {
         }
     }
 
-    /// Days without a beginning start with the coverage of the counted kind, which a linked kind must share.
+    /// Days without a beginning start with a territory's earliest load, whichever kinds it has.
     private func beginningLater(_ kind: String, in days: RangeSet<Day>) -> [String] {
-        guard days.firstDay == nil, kind != kinds[0] else { return [] }
-        let counted = stated[kinds[0]].firstDays
+        guard days.firstDay == nil else { return [] }
+        let counted = stated.anyKind.firstDays
         return stated[kind].firstDays.filter { $0.value > counted[$0.key] ?? .last }.map(\.key)
     }
 

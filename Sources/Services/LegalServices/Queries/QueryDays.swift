@@ -11,6 +11,8 @@ struct QueryDays {
     /// choice of these takes precedence.
     let column: FactColumn
     let covered: [RangeSet<Day>]
+    /// Days of conditions on other dates, if only a group uses `column`.
+    let others: [RangeSet<Day>]
 
     init(periods: [ClosedRange<Day>?], of date: QueryField, _ filter: QueryFilter, groups: [QueryField])
         throws(NodeError)
@@ -28,6 +30,7 @@ struct QueryDays {
         let column = dates.contains(.accountingDay) ? .accountingDay : dates.first ?? date.column
         (self.chosen, self.column) = (chosen, column)
         covered = column == date.column ? chosen : periods.map { _ in filter.days[column] ?? .always }
+        others = covered[0] == .always ? Array(filter.days.values) + (periods[0] == nil ? [] : chosen) : []
     }
 }
 

@@ -103,6 +103,8 @@ struct QueryFilter {
                 doubt(text, .unknown(text, for: field.name, among: senders))
             } else if text.contains("..") {
                 doubt(text, Self.unordered(field))
+            } else if field.name == QueryArticles.part, !(49...57).contains(text.utf8.first ?? 0) {
+                doubt(text, .unknown(text, for: field.name, among: ["1", "2", "3"]))
             }
             return [text]
         }

@@ -130,6 +130,10 @@ struct QueryPlan {
                     remedy: "Write a field, a sign and a value, such as severity=GRAVE.", field: "where")
             }
             let place = filters.firstIndex { condition.field.hasPrefix($0.fields.kind.code + ".") }
+            let prefix = String(condition.field.prefix { $0 != "." })
+            if place == nil, filters[0].fields.edition.kind(prefix) != nil {
+                throw .needs(condition.field, "--with " + prefix)
+            }
             if let place { condition.field.removeFirst(filters[place].fields.kind.code.count + 1) }
             try filters[place ?? 0].add(condition)
         }

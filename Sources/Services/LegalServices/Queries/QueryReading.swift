@@ -57,7 +57,26 @@ struct QueryReading {
         if starts.contains(where: { $0.value > first ?? .last && stated[kinds[0]].isInferred($0.key) }) {
             try inferStarts(store)
         }
+        let lacking = plan.days.others.flatMap(coverage.uncovered)
+        coverage.lackingOtherDays = Set(lacking)
+        if centre.law.current.senders.list.contains(where: { !$0.duties.isEmpty }) { try findSilentSenders(store) }
         try countTerritories(store)
+    }
+
+    private mutating func findSilentSenders(_ store: CentreStore) throws(NodeError) {
+        var silent: Set<SilentSender> = []
+        for days in plan.days.covered {
+            guard let first = days.firstDay, first <= coverage.today else { continue }
+            let last = ReportPeriod(holding: min(days.lastDay ?? .last, coverage.today), length: .month)
+            var plans = SilentSender.plans(for: last)
+            for place in plans.indices { plans[place].accounted = first...last.lastDay }
+            let answers = try NodeError.translated(store.count(plans)).answers
+            silent.formUnion(SilentSender.list(answers, owing: Set(coverage.kinds)))
+        }
+        let included = silent.filter {
+            plan.includes(territory: $0.territory) && plan.filter.admits($0.code, in: "sender")
+        }
+        coverage.silent = Array(included)
     }
 
     private mutating func inferStarts(_ store: CentreStore) throws(NodeError) {

@@ -110,6 +110,8 @@ struct QueryTable {
         let figures = cells.enumerated().map { figure(key, $1, period: $0) }
         let (main, compared) = (figures[0], figures.count > 1 ? figures[1] : nil)
         row.codes = (main ?? compared)?.codes ?? []
+        // The period itself can have a week of the same name.
+        if main == nil, compared != nil, let time { row.codes[time] = "(\(row.codes[time]))" }
         if let compared, compared.codes != main?.codes { row.comparedCodes = compared.codes }
         row.value = .figure(unscaled: main?.value, scale: scale)
         row.compared = .figure(unscaled: compared?.value, scale: scale)
@@ -125,14 +127,14 @@ struct QueryTable {
             row.rate = Self.quotient(value, times: 10_000_000, by: inhabitants(of: main.known), scale: scale + 2)
         }
         if plan.request.share {
-            row.share = Self.quotient(value, times: 1_000, by: shown(counts[0].total) ?? 0, scale: 1)
+            row.share = percentage(value, of: shown(counts[0].total) ?? 0)
         }
         guard let compared, let earlier = compared.value else { return row }
         let uneven = main.lacking.intersection(compared.withCards).union(compared.lacking.intersection(main.withCards))
         incomparable.formUnion(uneven)
         guard uneven.isEmpty else { return row }
         row.change = .figure(unscaled: value - earlier, scale: scale)
-        row.percent = Self.quotient(value - earlier, times: 1_000, by: earlier, scale: 1)
+        row.percent = percentage(value - earlier, of: earlier)
         return row
     }
 
@@ -163,6 +165,11 @@ struct QueryTable {
 
     private func shown(_ cell: QueryCounts.Cell) -> Int64? {
         (plan.publicRule ?? .exact).value(cell.value, cases: cell.stated)
+    }
+
+    private func percentage(_ part: Int64, of whole: Int64) -> JSONValue {
+        let isTooFew = plan.publicRule == .rounded && whole < PublicRule.leastPersonsOfShare
+        return isTooFew ? .null : Self.quotient(part, times: 1_000, by: whole, scale: 1)
     }
 
     /// Returns 0 if the number is unknown.

@@ -58,6 +58,13 @@ struct QueryWords {
                 gaps.append(lead + mark[language] + ".")
             }
         }
+        if !coverage.silent.isEmpty {
+            let words = text(
+                "These agencies have not submitted all their cards or zero reports",
+                "Мына органдар барлық карточкаларын не нөлдік есептерін тапсырмаған",
+                "Эти органы сдали не все карточки или нулевые отчёты")
+            gaps.append("\(words): \(Set(coverage.silent.map(\.code)).sorted().joined(separator: ", ")).")
+        }
         if let reach = plan.reach, !(request.with + request.without).isEmpty {
             gaps.append(
                 text(

@@ -7,7 +7,7 @@ import Reports
 
 /// Coverage of each card kind. A closed load covers only the kinds of which it has a card.
 struct KindCoverage {
-    private let anyKind: StatedCoverage
+    let anyKind: StatedCoverage
     private var byKind: [String: StatedCoverage] = [:]
 
     /// - Parameter first: first day that will be asked about; nil for all.

@@ -97,7 +97,7 @@ struct OffenceYears: Sendable {
     }
 
     private static func piece(_ page: FormFigures, cut: String) -> Piece {
-        var piece = Piece(period: page.period, lacking: page.territoriesLackingData)
+        var piece = Piece(period: page.period, lacking: Set(page.missing(in: page.chosen.code).map(\.territory)))
         for territory in [page.whole] + page.territories {
             piece.totals[territory] = page.value(page.chosen.code, territory)?.unscaled
         }

@@ -76,18 +76,20 @@ extension FormFigures {
     /// - Parameter pages: figures of all public pages of the form.
     mutating func addHistory(from pages: [FormFigures]) {
         if let before = pages.first(where: { $0.period == period.yearBefore }) {
-            var lacking = before.incomplete.union(incomplete)
-            // Without one of the territories of the other year, the whole country would seem to have changed.
-            if before.incomplete != incomplete { lacking.insert(whole) }
             var history = before.report
             history.parts = []
-            history.figures.removeAll { lacking.contains($0.territory) }
+            for code in heads.map(\.code) {
+                let (then, now) = (before.incomplete(in: code), incomplete(in: code))
+                // Without one of the territories of the other year, the whole country would seem to have changed.
+                let lacking = then.union(now).union(then == now ? [] : [whole])
+                history.figures.removeAll { $0.indicator == code && lacking.contains($0.territory) }
+            }
             for place in history.figures.indices { history.figures[place].period = before.period.text }
             earlier = history
         }
         var values: [ReportPeriod: Amount] = [:]
         // Beside a period that lacks more territories, the whole country would seem to have grown.
-        for page in pages where page.incomplete.isSubset(of: incomplete) {
+        for page in pages where page.incomplete(in: chosen.code).isSubset(of: incomplete(in: chosen.code)) {
             values[page.period] = page.value(chosen.code, page.whole)
         }
         let periods = ReportSeries(Trend.first(of: period).text + ".." + period.text)?.periods ?? []

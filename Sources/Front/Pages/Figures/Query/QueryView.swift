@@ -67,7 +67,7 @@ struct QueryView {
 
     /// Returns the steps of the period from the first row to the last, also those without a row.
     private func axis(of group: Int) -> [String] {
-        let own = answer.rows.filter { $0.codes != $0.comparedCodes }.compactMap {
+        let own = answer.rows.compactMap {
             FactBucket.days(named: $0.codes[group])
         }
         guard let bucket = FactBucket(rawValue: answer.groups[group].name),
