@@ -45,7 +45,9 @@ struct EngineRule: Sendable {
         EngineRule("V006") { kind, example in
             let sound = kind.code == "IN-1" ? example.setting("doc_date", example["act_date"]) : example
             return kind.termStarts.compactMap { kind.field($0) }.map { start in
-                Case(path: start.path, broken: example, sound: sound, change: { $0.receivedMilliseconds += 400 * 86_400_000 })
+                Case(
+                    path: start.path, broken: example, sound: sound,
+                    change: { $0.receivedMilliseconds += 400 * 86_400_000 })
             }
         },
         EngineRule("V007", "region", ("region", .text("KZ-99"))),

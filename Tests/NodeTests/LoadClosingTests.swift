@@ -86,7 +86,7 @@ struct LoadClosingTests {
             let error = await #expect(throws: NodeError.self) { try await loads.close(call) }
             #expect(error?.field == field)
         }
-        let question = ReportQuestion(form: "1-M", period: "2014..2020", territory: "KZ-39")
+        let question = ReportQuestion(form: "1-M", period: "2014..2020", indicator: "1M.01", territory: "KZ-39")
         #expect(try await nodes.service.reports.runReport(question).missingEarlier.count == 6)
 
         #expect(try await loads.close(closing(1)).counts == [.init(kind: "CR-1", year: 2019, cards: 1)])

@@ -242,7 +242,7 @@ struct ReachTests {
         #expect(
             try await work(centre, .nation, .supervisor) == [
                 "approvals", "late-proceedings", "due-proceedings", "discrepancies", "persons", "search-pairs",
-                "divided-persons", "changed-accounts", "findings", "late-forms", "missing-holidays",
+                "divided-persons", "changed-accounts", "findings", "late-forms", "changed-forms", "missing-holidays",
                 "ending-lists", "sender-certificates", "waiting-collections",
             ])
         #expect(

@@ -15,7 +15,8 @@ struct TwoOfficeTests {
     private let act = ActFields(number: "1-p", date: SystemClock.today.text, basis: "order 1")
     private let officer = Caller(officer: "officer:a")
 
-    @Test func aRestrictedRecordWithASharedIDCannotBeAmended() async throws {
+    @Test(arguments: [false, true])
+    func aRestrictedRecordWithASharedIDCannotBeAmended(isJoinedLater: Bool) async throws {
         let nodes = try await JoinedNodes()
         let other = try await CertificateTests.Territory(at: nodes.centre, name: "kz-75-1", territory: "KZ-75")
         try await other.start()
@@ -28,13 +29,20 @@ struct TwoOfficeTests {
         try await nodes.centre.until("the centre has both cards") {
             try await nodes.service.records(RecordFilter(limit: 9)).records.count == 2
         }
+        let numbers = try await nodes.service.records(RecordFilter(limit: 9)).records.compactMap(\.number)
         let block = PersonalChangeRequest(
-            verb: "block", matter: nil, iin: "850707100017", subject: nil, records: [], ground: "94-V/24/1/4", act: act)
+            verb: "block", matter: nil, iin: isJoinedLater ? nil : "850707100017", subject: nil,
+            records: isJoinedLater ? [numbers[0]] : [], ground: "94-V/24/1/4", act: act)
         _ = try await nodes.service.personalData.matters.begin(.block, block, officer)
+        if isJoinedLater {
+            let join = RecordJoinRequest(number: numbers[0], other: numbers[1], basis: "order 1")
+            _ = try await nodes.service.handlers.answerSkippingDamage(
+                ServiceCall(.joinRecords, body: join.bytes, caller: officer))
+        }
         for line in try await nodes.service.records(RecordFilter(limit: 9)).records {
             let stored = try #require(try nodes.service.store.records.find(line.provisional))
             let record = try #require(nodes.service.recordQueries.read(stored))
-            #expect(record.problemOfBlock?.code == "V011" && record.restrictionsOfPersons.count == 1)
+            #expect(record.problemOfBlock?.code == "V011" && (isJoinedLater || record.restrictionsOfPersons.count == 1))
         }
         try await other.stop()
         try await nodes.close()

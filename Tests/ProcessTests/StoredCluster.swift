@@ -165,6 +165,11 @@ final class StoredCluster {
                 // The same holds for a query, whose title, labels and sentences are texts for people.
                 if question.words.first == "query" {
                     moving.formUnion(["missing", "gaps", "labels", "notes", "title"])
+                    // Release 6 did not count the restricted suspect.
+                    if level == 6, question.words.starts(with: ["query", "CR-2", "--persons"]) {
+                        #expect(new["total"]["value"].integer == old["total"]["value"].integer.map { $0 + 1 })
+                        moving.insert("value")
+                    }
                 }
                 // Release 5 compares more facts of two persons.
                 if question.words.first == "person", level ?? 1 < 5 { moving.insert("same") }

@@ -154,7 +154,8 @@ package struct Demo {
             "sender_subject": "DESK-" + Self.office,
             "asked_period": String(today.civil.year - 1),
         ]
-        for proceeding in edition.proceedings where ["REQUEST", "CLAIM"].contains(proceeding.code) {
+        let request = edition.proceedings.first { $0.steps.contains { $0.answer?.content == .figures } }
+        for proceeding in [request, edition.proceedings.first(where: \.isAboutOwnData)].compactMap(\.self) {
             let example = edition.kind(proceeding.opening)?.example ?? ""
             var card = try JSONSerialization.jsonObject(with: Data(example.utf8)) as? [String: Any] ?? [:]
             for (name, value) in own where card[name] != nil { card[name] = value }

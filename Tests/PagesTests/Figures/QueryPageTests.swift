@@ -23,7 +23,7 @@ struct QueryPageTests {
         let items = try #require(URLComponents(string: String(link))?.queryItems)
         let request = try QueryRequest(address: Dictionary(items.map { ($0.name, $0.value ?? "") }) { $1 })
         #expect(request.kind == "IN-1" && request.where.map { QueryCondition($0)?.values } == [["=A, <b>"]])
-        #expect(answer.csv.hasSuffix("\"'=A, <b>\",7,\r\nB,B,,\r\n"))
+        #expect(answer.csv.hasSuffix("\"'=A, <b>\",7,,\r\nB,B,,,\r\n"))
     }
 
     @Test func theFiguresOfAFormLinkToCardsOnlyForRolesThatMayListThem() async throws {

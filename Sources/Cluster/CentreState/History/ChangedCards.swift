@@ -175,7 +175,11 @@ struct ChangedCards {
         of table: FactTable, _ from: String, _ anchor: Int64, _ person: (String) -> String
     ) throws -> (territory: String, facts: [String], persons: [Int64?])? {
         let persons = table.slots.map { person("own.subject_\($0)") }
-        let facts = table.valueColumns.filter { !$0.hasPrefix("subject_") }.map { "quote(\($0))" }
+        // Lateness and the pairs of articles follow from other facts, and level 7 changes them without a correction.
+        let derived = ["is_late"] + table.columns.filter { $0.name.hasSuffix("_code_part") }.map(\.quotedName)
+        let facts = table.valueColumns.filter { !$0.hasPrefix("subject_") && !derived.contains($0) }.map {
+            "quote(\($0))"
+        }
         let select = "SELECT territory, \((persons + facts).joined(separator: ", ")) FROM \(from)"
         return try connection.row(select, past.number, anchor) { row in
             (

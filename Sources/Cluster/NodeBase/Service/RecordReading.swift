@@ -145,7 +145,11 @@ package struct ReadRecord {
         for closure in closures {
             let slots = wholeSlots(closure)
             let restriction = RestrictionAnswer(closure)
-            if !slots.isEmpty { blocks.append(restriction) }
+            // A joined record has several openings, and each can have a restriction of its own.
+            let hidesOpening = closure.parts.contains { part in
+                part.slot == 0 && documents.contains { $0.entry.act.opens && part.scope == .entry($0.at) }
+            }
+            if !slots.isEmpty || hidesOpening { blocks.append(restriction) }
             if restriction.state == PersonalRegister.State.destroyed.rawValue { destroyed.formUnion(slots) }
         }
         blockOfValues = blocks.first { $0.state == PersonalRegister.State.blocked.rawValue }

@@ -37,9 +37,9 @@ struct EnclosedQuery {
                 message: Labels(
                     en: reason, kk: "Сұрауды есептеу мүмкін емес: " + reason, ru: "Запрос нельзя посчитать: " + reason),
                 remedy: Labels(
-                    en: "Run the query as an analyst, and give its arguments: CR-1 --where marks=ALCO --period 2026.",
-                    kk: "Сұрауды талдаушы ретінде орындап, оның мәтінін көшіріңіз: CR-1 --period 2026.",
-                    ru: "Выполните запрос как аналитик и скопируйте его текст: CR-1 --period 2026."))
+                    en: "Run the query as an analyst, and give its arguments, beginning with the card kind.",
+                    kk: "Сұрауды талдаушы ретінде орындап, оның мәтінін көшіріңіз.",
+                    ru: "Выполните запрос как аналитик и скопируйте его текст."))
         }
     }
 
