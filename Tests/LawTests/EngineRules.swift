@@ -43,7 +43,7 @@ struct EngineRule: Sendable {
         EngineRule("V003", "signature", context: { $0.standing = { _ in .certified } }),
         EngineRule("V005", "event_date", ("event_date", .text("2031-01-01"))),
         EngineRule("V006") { kind, example in
-            let sound = kind.code == "IN-1" ? example.setting("doc_date", example["act_date"]) : example
+            let sound = kind.code == "IN-1" ? example.setting("doc_date", .text("2026-04-28")) : example
             return kind.termStarts.compactMap { kind.field($0) }.map { start in
                 Case(
                     path: start.path, broken: example, sound: sound,
