@@ -41,7 +41,7 @@ extension ProcessTests {
             ("where thefts happen", "en/1-M/offences/CC-188", "Ulytau Region", "1 – – – –"),
             ("murders in a region without any", "en/1-M/offences/CC-99", "Ulytau Region", "0 – – – –"),
             ("a region without data has no zero", "en/1-M/offences/CC-99", "Astana", "– – – – –"),
-            ("the year 2024 in Almaty", "en/1-M/2024", "Almaty", "17 17 0"),
+            ("2024 in Almaty, whose load has no decisions", "en/1-M/2024", "Almaty", "17 17 –"),
             ("nine months of 2024", "en/1-M/2024-9M", "The whole country", "12 12 –"),
             ("a total beside one misdemeanour", "en/1-M/2025-H1", "The whole country", "10 9 –"),
             ("thefts in a quarter", "ru/1-M/2025-Q3", "Кража", "4 66,7 %"),
