@@ -18,7 +18,7 @@ try:
                 print(name.removeprefix("test_").replace("_", " "))
                 try:
                     test(country)
-                except (Exception, SystemExit):
+                except (AssertionError, SystemExit):
                     traceback.print_exc()
                     failed += 1
 finally:

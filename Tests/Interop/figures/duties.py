@@ -2,9 +2,8 @@
 
 import shutil
 
-from nodes import TODAY, wait_until
-
 from figures.country import ACT
+from nodes import TODAY, wait_until
 
 NOW = str(TODAY)
 

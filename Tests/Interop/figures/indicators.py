@@ -6,7 +6,6 @@ import re
 from pathlib import Path
 
 import nodes
-
 from figures import translation
 from figures.country import ACQUITTED, ACT
 
@@ -83,7 +82,8 @@ def restrict_and_expire(country):
     expired = [one["number"] for one in country.json("personal", "expired")["records"] if one["state"] == "ready"]
     order = nodes.ACT | {"verb": "destroy", "expired": True, "records": expired[:200]}
     status, response = country.ask("personal", order, "dpo")
-    assert (request := re.search(r"Request (\d+) is stored", response.get("detail", ""))), response
+    request = re.search(r"Request (\d+) is stored", response.get("detail", ""))
+    assert request, response
     status, response = country.centre.ask("POST", f"/v1/approvals/{request[1]}", {"verb": "approve"}, second)
     assert status < 300, response
 

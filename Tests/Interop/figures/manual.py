@@ -28,7 +28,7 @@ EXAMPLES = [
 
 def test_the_counts_of_the_manual_run_as_an_analyst_and_equal_sql(country):
     text = Path("ops/docs/using/queries.md").read_text().replace("\\\n", "").replace("--format csv", "")
-    commands = [line for line in re.findall("^esep (query .*)", text, re.M) if "--list" not in line]
+    commands = [line for line in re.findall("^esep (query .*)", text, re.MULTILINE) if "--list" not in line]
     secrets = "\n".join(proof(country.cluster.add_officer(country.centre, "reader", "analyst")).values()) + "\n"
     sign_in = [country.cluster.esep, "sign-in", "reader", "--password", "-", "--data", country.centre.directory]
     subprocess.run(sign_in, input=secrets, text=True, check=True, capture_output=True)
@@ -50,7 +50,7 @@ def test_the_counts_of_the_manual_run_as_an_analyst_and_equal_sql(country):
 
 def test_the_sql_of_the_manual_gives_the_clearance_rate_and_the_median(country):
     text = Path("ops/docs/using/analyst.md").read_text()
-    rates, days = (country.sql(re.search(f"^-- {name}.*?;", text, re.M | re.S)[0]) for name in ("clearance", "median"))
+    rates, days = (country.sql(re.search(f"-- {name}[^;]*;", text)[0]) for name in ("clearance", "median"))
     figures = country.get("reports/1-E?period=2026&indicator=1E.08")["figures"]
     assert rates == [f"{one['territory']}|{one['value']:.2f}" for one in figures[1:]], (rates, figures)
     assert "KZ-39|80.00" in rates and "KZ-39|92" in days, (rates, days)
