@@ -56,7 +56,7 @@ def test_a_request_is_answered_with_a_query_and_extended_from_its_deadline(count
 
     take(first, "outcome=EXTENDED", "why=Many territories")
     usual, extended = (country.json("desk", "show", number)["until"] for number in (second, first))
-    assert usual < "2027-01-15" < "2027-01-26" < extended, (usual, extended)
+    assert usual < "2027-01-15" and extended > "2027-01-26", (usual, extended)
     for query in [], ["query=CR-1 --list"], ["query=CR-1 --where marks=DRUNKK"], ["query=CR-1 --by case_user"]:
         take(first, "outcome=ANSWERED", *query, status=1)
     days = "--period 2026-03-01..2026-03-15"
