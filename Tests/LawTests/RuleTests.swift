@@ -208,6 +208,26 @@ import Testing
         }
     }
 
+    @Test(arguments: [("CR-2", "status_date"), ("FC-1", "source_received")])
+    func aFreshDocumentDateDoesNotHideAnOldAct(kind: String, path: String) throws {
+        var desk = try Desk()
+        let card = try desk.example(kind).setting("doc_date", .text("2026-12-28"))
+        let context = Desk.context(for: card)
+        #expect(desk.codes(card, in: context) == ["V009 " + path])
+        #expect(desk.codes(card.setting(path, .text("2026-06-03")), in: context) == ["V006 " + path])
+        #expect(desk.codes(card.setting(path, .text("2026-12-25")), in: context) == [])
+    }
+
+    @Test(arguments: [nil, 3, 1] as [Int?])
+    func aZeroReportForAQuarterIsLateOnlyForAMonthlyDuty(months: Int?) throws {
+        let edition = try Catalogue.embedded().newest
+        let kind = try #require(edition.kind("CR-1"))
+        let values = Values([.init(field: try #require(kind.field(path: "period")).number, value: .text("2026-Q1"))])
+        let isLate = edition.isLate(
+            kind, values: values, zeroOf: { _ in months }, received: Day(year: 2026, month: 4, day: 1))
+        #expect(isLate == (months == 1))
+    }
+
     @Test func aDocumentOfAnEarlierRegisterIsNeverLate() throws {
         var desk = try Desk()
         let example = try desk.example("CR-1")

@@ -515,6 +515,12 @@ static const unsigned char o_6_publication[] = {
 static const unsigned char o_6_in_1[] = {
 #embed "Released/6/IN-1.json"
 };
+static const unsigned char o_6_cr_2[] = {
+#embed "Released/6/CR-2.json"
+};
+static const unsigned char o_6_fc_1[] = {
+#embed "Released/6/FC-1.json"
+};
 static const unsigned char o_6_forms[] = {
 #embed "Released/6/forms.json"
 };
@@ -529,6 +535,8 @@ static const struct esep_law_file released[] = {
     {"6", "INSPECTION.json", o_6_inspection, sizeof o_6_inspection},
     {"6", "PUBLICATION.json", o_6_publication, sizeof o_6_publication},
     {"6", "IN-1.json", o_6_in_1, sizeof o_6_in_1},
+    {"6", "CR-2.json", o_6_cr_2, sizeof o_6_cr_2},
+    {"6", "FC-1.json", o_6_fc_1, sizeof o_6_fc_1},
     {"6", "forms.json", o_6_forms, sizeof o_6_forms},
     {"6", "envelope.json", o_6_envelope, sizeof o_6_envelope},
     {"5", "CR-1.json", o_5_cr_1, sizeof o_5_cr_1},

@@ -3,6 +3,7 @@ import Law
 import Records
 import Reports
 import Storage
+import StoreBase
 
 /// Number of documents that each sender submitted for each month (V015). New documents count in the month in which they
 /// were accepted, zero reports in the months of their period. A transaction counts in memory and writes once.
@@ -86,6 +87,6 @@ extension CentreApply {
             document, accepted: accepted, by: index, lastMonth: timesZeros ? SubmissionCounts.month(of: accepted) : .max
         )
         guard timesZeros, document.entry.act == .zero, let record = document.alone else { return }
-        try ZeroReportRows(connection: connection).insert(record, anchor: anchor)
+        try ZeroReportRows(connection: connection).insert(record, anchor: anchor, law.nation.senders)
     }
 }

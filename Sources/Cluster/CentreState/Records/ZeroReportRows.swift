@@ -1,12 +1,14 @@
 import Law
+import Records
 import Reports
 import Storage
+import StoreBase
 
 /// Timeliness of zero reports, which have no facts. The first one at level 7 creates the table.
 struct ZeroReportRows {
     let connection: Connection
 
-    func insert(_ record: DescribedRecord, anchor: Int64) throws {
+    func insert(_ record: DescribedRecord, anchor: Int64, _ senders: SenderRegister) throws {
         guard record.legacyDay == nil,
             let period = ZeroPeriod(in: record.values, of: record.kind).map(ReportPeriod.init(of:)),
             SubmissionCounts.month(of: period.lastDay) <= SubmissionCounts.month(of: record.accounted)
@@ -17,7 +19,8 @@ struct ZeroReportRows {
                 day INTEGER NOT NULL, record INTEGER NOT NULL, sender TEXT NOT NULL, is_late INTEGER NOT NULL,
                 PRIMARY KEY(day, record)) WITHOUT ROWID
             """)
-        let isLate = record.edition.isLate(record.kind, values: record.values, isZero: true, received: record.accounted)
+        let duty = { senders.dutyMonths(of: record.sender, kind: record.kind.code, monthEnding: $0) }
+        let isLate = record.edition.isLate(record.kind, values: record.values, zeroOf: duty, received: record.accounted)
         try connection.statement("INSERT OR IGNORE INTO zero_report VALUES(?, ?, ?, ?)")
             .run(Int64(period.lastDay.number), anchor, record.sender, isLate)
     }

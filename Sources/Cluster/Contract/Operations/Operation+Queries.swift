@@ -48,7 +48,7 @@ package struct QueryRequest: PlainRequest, DescribedValue {
     @OptionalMember package var date: String? = nil
     @OptionalMember package var with: [String] = []
     @OptionalMember package var without: [String] = []
-    /// One of `links`. Default: the link that forms use between the two kinds.
+    /// Key of the link, from `links`. Default: the link that forms use between the two kinds.
     @OptionalMember package var link: String? = nil
     @OptionalMember package var by: [String] = []
     @OptionalMember package var sum: String? = nil

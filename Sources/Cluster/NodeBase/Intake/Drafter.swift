@@ -79,6 +79,7 @@ package struct Drafter {
             standing: senders.standing, verify: senders.verdict, owes: senders.owes,
             isOfEarlierRegister: senders.isOfEarlierRegister)
         context.legacySenders = Set(law.senders.sendersOfEarlierRegisters)
+        context.dutyMonths = senders.senders.dutyMonths
         generation = law.generation
         self.sealer = sealer
         self.blind = blind

@@ -7,15 +7,16 @@ extension Edition {
     }
 
     /// Returns the same for a new card or a zero report; false if its values lack every day.
-    package func isLate(_ kind: CardKind, values: Values, isZero: Bool = false, received: Day) -> Bool {
-        let start = termStart(of: kind, values: values, isZero: isZero)?.day ?? kind.documentDay(in: values)
+    package func isLate(_ kind: CardKind, values: Values, zeroOf duty: ZeroPeriod.Duty? = nil, received: Day) -> Bool {
+        let start = termStart(of: kind, values: values, zeroOf: duty)?.day ?? kind.documentDay(in: values)
         return start.map { isLate(kind, since: $0, received: received) } ?? false
     }
 
-    /// Returns the day of the reported act, or the last day of a zero report's period.
-    func termStart(of kind: CardKind, values: Values, isZero: Bool) -> (field: FieldNumber, day: Day)? {
-        if isZero, !kind.termStarts.isEmpty, let field = kind.field(path: ZeroPeriod.path) {
-            return ZeroPeriod(in: values, of: kind).map { (field.number, $0.lastDay) }
+    /// Returns the day of the reported act, or the end of the first period for which a zero report was owed.
+    func termStart(of kind: CardKind, values: Values, zeroOf duty: ZeroPeriod.Duty?) -> (field: FieldNumber, day: Day)?
+    {
+        if let duty, !kind.termStarts.isEmpty, let field = kind.field(path: ZeroPeriod.path) {
+            return ZeroPeriod(in: values, of: kind).map { (field.number, $0.firstEnd(under: duty)) }
         }
         for field in kind.termStarts {
             switch values.first(field) {

@@ -5,6 +5,9 @@ package struct ZeroPeriod: Sendable {
     package let first: Int
     package let months: Int
 
+    /// Returns the months between a sender's reports, for the month that ends on a day; nil if none are owed.
+    package typealias Duty = (Day) -> Int?
+
     static let path = "period"
 
     /// Voters count zero reports by their periods, so this accepts exactly what the first release accepts.
@@ -28,5 +31,10 @@ package struct ZeroPeriod: Sendable {
 
     /// First day of the last month.
     var lastMonth: Day { Day(year: year, month: first + months - 1, day: 1) }
-    var lastDay: Day { lastMonth.adding(months: 1).adding(days: -1) }
+
+    /// A report for a quarter must not extend the deadline of a monthly duty.
+    func firstEnd(under duty: Duty) -> Day {
+        let ends = (1...months).map { Day(year: year, month: first, day: 1).adding(months: $0).adding(days: -1) }
+        return ends.first { duty($0).map($0.civil.month.isMultiple) ?? false } ?? ends[months - 1]
+    }
 }

@@ -135,6 +135,8 @@ package struct CheckContext: Sendable {
     package var rules: RuleUse
     /// Senders of earlier registers. Any card can name their cards by old numbers.
     package var legacySenders: Set<String> = []
+    /// `ZeroPeriod.Duty` of a sender for a kind.
+    package var dutyMonths: @Sendable (_ sender: String, _ kind: String, _ last: Day) -> Int? = { _, _, _ in nil }
     /// Returns true if the sender has a certificate and owes cards of a kind in the month of a day.
     package var owes: @Sendable (_ sender: String, _ kind: String, _ day: Day) -> Bool
     /// Returns true if the sender's documents of a day come from an earlier register, so that none is late.

@@ -137,13 +137,32 @@ extension DocumentCheck {
 
     /// V006: document received after its term. It is accepted, and the mark stays for ever.
     private func receivedInTerm(_ values: Values, _ problems: inout [Problem]) {
+        let sender = values.text(plan.envelope.sender) ?? ""
+        guard !context.isOfEarlierRegister(sender, documentDay) else { return }
+        var duty: ZeroPeriod.Duty?
+        if act == .zero { duty = { context.dutyMonths(sender, plan.kind.code, $0) } }
         // A correction or a cancellation is an act of its own.
-        let start =
-            [.new, .zero].contains(act) ? edition.termStart(of: plan.kind, values: values, isZero: act == .zero) : nil
-        guard edition.isLate(plan.kind, since: start?.day ?? documentDay, received: context.today),
-            !context.isOfEarlierRegister(values.text(plan.envelope.sender) ?? "", documentDay)
+        let start = [.new, .zero].contains(act) ? edition.termStart(of: plan.kind, values: values, zeroOf: duty) : nil
+        if edition.isLate(plan.kind, since: start?.day ?? documentDay, received: context.today) {
+            problems.append(edition.problem(Edition.lateCode, path: start.map { path($0.field) } ?? "doc_date"))
+        } else if let start, start.field == plan.kind.documentDayNumber {
+            undatedAct(values, &problems)
+        }
+    }
+
+    /// V009, as a warning: only the document's own date makes it punctual, and senders choose that date.
+    private func undatedAct(_ values: Values, _ problems: inout [Problem]) {
+        guard let field = plan.kind.termStarts.dropLast().first,
+            plan.kind.eventDay(in: values).map({ edition.isLate(plan.kind, since: $0, received: context.today) })
+                ?? true
         else { return }
-        problems.append(edition.problem(Edition.lateCode, path: start.map { path($0.field) } ?? "doc_date"))
+        var problem = edition.problem("V009", path: path(field), severity: .warning)
+        problem.message = Labels(
+            en: "without this date, the card's deadline cannot be checked",
+            kk: "бұл күнсіз карточканың мерзімін тексеру мүмкін емес",
+            ru: "без этой даты нельзя проверить срок подачи карточки")
+        problem.remedy = Labels(en: "state the date", kk: "күнін көрсетіңіз", ru: "укажите дату")
+        problems.append(problem)
     }
 
     /// V007: region outside the jurisdiction of the node. A node of a body without a region accepts documents of the
