@@ -1,10 +1,12 @@
 import Accounts
 import Law
+import Testing
 
 /// A register in memory with the keys of searches. Its only account entries are open searches.
 final class SearchedRegister: SearchSource {
     private let register = PersonRegister()
     private var index: [PersonTie: [SubjectNumber]] = [:]
+    private var cards: [PartyIdentity] = []
     private var wanted: Set<SubjectNumber> = []
     /// The subject of each card.
     let subjects: [SubjectNumber]
@@ -13,6 +15,7 @@ final class SearchedRegister: SearchSource {
 
     init(_ cards: [(party: PartyIdentity, isSearch: Bool)]) throws {
         subjects = try register.load(cards.map(\.party))
+        self.cards = cards.map(\.party)
         for (card, subject) in zip(cards, subjects) where card.isSearch { wanted.insert(subject) }
         for subject in Set(subjects).sorted() {
             guard let said = register.subject(subject)?.said else { continue }
@@ -27,7 +30,14 @@ final class SearchedRegister: SearchSource {
 
     func persons(for question: PartyIdentity, year: Int? = nil) throws -> FoundPersons {
         var lookup = PersonLookup(self, hash: PersonRegister.hash)
-        return try lookup.persons(for: SoughtPerson(question, year: year, hash: PersonRegister.hash)!)
+        let found = try lookup.persons(for: SoughtPerson(question, year: year, hash: PersonRegister.hash)!)
+        // Each test of the centre's search also tests that of an office.
+        let search = NameSearch(question, year: year)
+        for one in found.all.prefix(20) where one.fit > .none {
+            let own = zip(cards, subjects).filter { $1 == one.number }.map(\.0)
+            #expect(own.contains(where: search.finds), "an office misses \(own) for \(question)")
+        }
+        return found
     }
 
     // MARK: SearchSource
@@ -58,4 +68,12 @@ final class SearchedRegister: SearchSource {
     }
 
     func hasOpenEntry(_ subject: SubjectNumber, of person: SubjectNumber) -> Bool { wanted.contains(subject) }
+}
+
+extension NameSearch {
+    /// True if an office's index has the card as a candidate, and the card matches.
+    func finds(_ card: PartyIdentity) -> Bool {
+        let keys = Set(Self.keys(of: card))
+        return keySets.contains { $0.keys.count(where: keys.contains) >= $0.least } && match(card) > .none
+    }
 }

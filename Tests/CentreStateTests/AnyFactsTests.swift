@@ -26,10 +26,17 @@ struct AnyFactsTests {
         _ surname: String = "", _ name: String = "", _ patronymic: String = "", birth: String? = nil,
         document: String = ""
     ) throws -> FoundSubjects {
-        try fixture.store.subjects.search(
-            .name(
-                surname: surname, name: name, birth: birth.flatMap { Day(text: $0) }, patronymic: patronymic,
-                document: document))
+        let query = SubjectQuery.name(
+            surname: surname, name: name, birth: birth.flatMap { Day(text: $0) }, patronymic: patronymic,
+            document: document)
+        let (found, office) = (try fixture.store.subjects.search(query), NameSearch(query.party))
+        for subject in found.subjects where document.isEmpty {
+            let keys = Set(subject.identities.flatMap { NameSearch.keys(of: $0) })
+            #expect(
+                office.keySets.contains { $0.keys.count(where: keys.contains) >= $0.least }, "office index: \(query)")
+            #expect(subject.identities.contains { office.match($0) > .none }, "office match: \(query)")
+        }
+        return found
     }
 
     @Test func anyTwoFactsFindAPersonAndTheAnswerSaysHow() throws {

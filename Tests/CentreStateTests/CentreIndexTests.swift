@@ -4,6 +4,7 @@ import Law
 import Records
 import Roles
 import Storage
+import StoreBase
 import Testing
 import Vault
 import Wire

@@ -216,6 +216,12 @@ import Testing
         #expect(try TestFile.bytes(target) != Array("kept".utf8))
     }
 
+    @Test func allMissingFieldsAreShown() {
+        var reasons = RejectReasons()
+        reasons.add("abcdefg".map { DocumentProblemAnswer(code: "V009", field: "\($0)", message: "m", remedy: "r") })
+        #expect(reasons.text == "1 × V009 a, b, c, d, e, f, g: m\n    → r")
+    }
+
     @Test func reasonsAreCountedMostFrequentFirst() {
         var reasons = RejectReasons()
         #expect(reasons.text.isEmpty)

@@ -6,13 +6,13 @@ usage: agreement.py ESEP FOLDER
 import sys
 import traceback
 
-from figures import duties, indicators, manual, queries
+from figures import duties, indicators, manual, offices, queries
 from figures.country import Country
 
 country, failed = Country(*sys.argv[1:]), 0
 try:
     country.start()
-    for module in queries, manual, duties, indicators:
+    for module in queries, manual, duties, indicators, offices:
         for name, test in vars(module).items():
             if name.startswith("test_"):
                 print(name.removeprefix("test_").replace("_", " "))

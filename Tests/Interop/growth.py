@@ -43,6 +43,7 @@ EXPECTED_GROWTH = {
     "runReport": "counts the cards of the period",
     "runQuery": "counts the cards of the period",
     "listQueryCards": "counts the cards of the period",
+    "runQuery local": "counts the cards of the period",
     "feedFacts next page": "has up to 4,096 cards",
     "changePersonal block": "follows the enacted editions, and each stage enacts one",
     "listRecords newest at the territory": "steps over the audit entries since the oldest listed card",
@@ -164,8 +165,10 @@ class Bench:
         lines = self.cluster.run(
             "generate", "--territory", "KZ-75", "--count", str(count), "--seed", str(self.stage + 1), *dates)
         self.cards = self.cards or [json.loads(line) for line in lines.splitlines()]
-        if (accepted := self.territory.register(lines)["accepted"]) != count:
-            sys.exit(f"only {accepted} of {count} cards were accepted")
+        # Clerks register single cards, and each leaves its own rows of receipts and digests.
+        for line in lines.splitlines():
+            self.send(self.territory, "submitDocuments", json.loads(line))
+            poll(lambda: self.send(self.territory, "showStatus")["log"]["backlog"] == 0, 0.001)
 
     def audit(self, count: int) -> None:
         """Adds searches without a result at the centre, and reads of one record at the territory."""
@@ -360,6 +363,8 @@ def reports(b: Bench) -> None:
     query = {"kind": "CR-1", "period": str(TODAY.year)}
     b.measure(b.centre, "runQuery", "rows", query | {"by": ["month"]})
     b.measure(b.centre, "listQueryCards", "records", query, limit=5)
+    b.measure(b.territory, "runQuery local", "rows", query | {"by": ["month"], "local": True})
+    b.measure(b.territory, "runQuery local, empty month", "gaps", query | {"period": "2199-01", "local": True})
     after = b.measure(b.centre, "feedFacts first page", "sql", database="growth")["next"]
     b.measure(b.centre, "feedFacts next page", lambda page: "COPY esep.fact_" in page["sql"],
               database="growth", after=after)

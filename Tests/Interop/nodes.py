@@ -3,6 +3,7 @@
 import base64
 import datetime
 import hmac
+import http.client
 import json
 import socket
 import struct
@@ -143,6 +144,16 @@ class Node:
                 return answer.status, json.load(answer)
         except urllib.error.HTTPError as error:
             return error.code, json.load(error)
+
+    def local(self, path, body=None):
+        """Returns the JSON of a response from the node's socket, which needs no sign-in."""
+        connection = http.client.HTTPConnection("localhost")
+        with socket.socket(socket.AF_UNIX) as connection.sock:
+            connection.sock.settimeout(600)
+            connection.sock.connect(self.directory + "/esep.sock")
+            method, data = ("GET", None) if body is None else ("POST", json.dumps(body))
+            connection.request(method, "/v1/" + path, data, {"Content-Type": "application/json"})
+            return json.load(connection.getresponse())
 
     def sign_in(self, officer):
         """Returns a session. A one-time code is accepted once, so a second try waits for the next one."""

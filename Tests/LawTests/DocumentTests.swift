@@ -260,15 +260,9 @@ import Testing
     @Test func aRecordIsFoundByItsPartiesKeysAndPlates() throws {
         var desk = try Desk()
         let wanted = try accepted(&desk, try desk.example("WN-1"))
-        let terms = wanted.kind.searchTerms(of: Values(wanted.values))
-        let domains = Set(terms.map(\.domain))
-        #expect(
-            domains == [
-                "WN-1.case_no", "WN-1.initiator", "document", "iin", "name", "name/3", "name+birth", "name+birth/3",
-                "surname",
-            ])
-        let previous = Names.key(surname: "Абдрахманов", name: "Кайрат")
-        #expect(terms.contains(SearchTerm(domain: "name", text: previous, slot: 1)))
+        let values = Values(wanted.values)
+        let terms = wanted.kind.searchTerms(of: values) + wanted.kind.parties(in: values).flatMap(\.exactTerms)
+        #expect(Set(terms.map(\.domain)) == ["WN-1.case_no", "WN-1.initiator", "document", "iin"])
         let accident = try accepted(&desk, try desk.example("RA-1"))
         let plates = accident.kind.searchTerms(of: Values(accident.values)).filter { $0.domain == "plate" }
         #expect(plates.map(\.text) == ["123KDA39", "777ABC10"])

@@ -228,6 +228,24 @@ import Testing
         #expect(isLate == (months == 1))
     }
 
+    @Test func aCardWithoutItsKindIsTheSameCardIfTheCallerNamesTheKind() throws {
+        var desk = try Desk()
+        let card = try desk.example("CR-1")
+        let contents = [card, card.setting("form_code", nil)].map { one -> [UInt8]? in
+            let outcome = desk.checker.check(Array(one.text.utf8), as: "CR-1", in: Desk.context(for: card))
+            return if case .accepted(let checked) = outcome { checked.canonical } else { nil }
+        }
+        #expect(contents[0] != nil && contents[0] == contents[1])
+    }
+
+    @Test func theFirstRefusalNamesAllMissingFields() throws {
+        var desk = try Desk()
+        let paths = ["kind", "unit", "victims_count", "official"]
+        let card = try (paths + ["victim_minor"]).reduce(desk.example("CR-1")) { $0.setting($1, nil) }
+        let problems: [Problem] = if case .refused(let found) = desk.check(card) { found } else { [] }
+        #expect(problems.map(\.path) == paths && problems.contains { $0.remedy.en.contains("victim_minor") })
+    }
+
     @Test func aDocumentOfAnEarlierRegisterIsNeverLate() throws {
         var desk = try Desk()
         let example = try desk.example("CR-1")

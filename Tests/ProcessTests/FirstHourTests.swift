@@ -53,6 +53,7 @@ extension ProcessTests {
             #expect(parts[1].contains("ready centre-1 ") && parts[1].contains("ready kz-75-1 "), "\(parts[1])")
             #expect(parts[2].contains(/accepted +1.000\n/) && parts[2].contains("is corrected"), "\(parts[2])")
             #expect(parts[3].contains(/IIN [0-9]{12} · born/), "a person of the generated cards is found: \(parts[3])")
+            #expect(parts[2].contains(/accepted +1\n/) && parts[2].contains(/Local and provisional/), "\(parts[2])")
             #expect(parts[3].contains("person.find"), "the look is journaled: \(parts[3])")
             #expect(parts[3].contains(/1M\.01 .* KZ +[1-9][0-9]*\n/), "a month has figures: \(parts[3])")
         }

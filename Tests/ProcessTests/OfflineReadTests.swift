@@ -137,9 +137,11 @@ extension ProcessTests {
             let audited = try office.json(["journal", "show", "--officer", "requester", "--action", "record.list"])
             #expect(audited.list.count == 1)
 
-            for text in [iin, "Абдрахманов", "Қайрат Әбдірахманов"] {
+            for text in [iin, "Абдрахманов", "Қайрат Әбдірахманов", "Әбдірахманов Қайрат 07.07.1985"] {
                 #expect(try clerk.text(of: "records", form: [("find", text)]).contains(notice), "\(text)")
             }
+            #expect(try clerk.text(of: "query?kind=WN-1&by1=month").contains("local=true"))
+            #expect(try clerk.text(of: "query?kind=WN-1&local=true").contains("Local and provisional"))
             #expect(try search(office, "--case", "263900031000017") == [notice])
             #expect(try search(office, "--surname", "Әбдірахманов", "--name", "Ержан") == [])
             #expect(try office.run(["record", "search", "--iin", "850707100018"] + reasons).status == 1)

@@ -41,6 +41,18 @@ struct EntryTermTests {
         try connection.close()
     }
 
+    @Test func aCountSkipsTheEntriesOfOtherDays() throws {
+        func scanned(_ terms: [RecordTerm]?) throws -> [EntryIndex] {
+            var scan = try KindScan(of: "CR-1", withAnyOf: terms, in: bench.store)
+            var found: [EntryIndex] = []
+            while let rows = try scan.next() { found += rows.map(\.at.index) }
+            return found
+        }
+        let all = (1...710).filter { Fixture.draft($0).kind == "CR-1" }.map { EntryIndex($0) }
+        #expect(try scanned(nil) == all && scanned([.day(Day(milliseconds: 1_772_348_400_000))]) == all)
+        #expect(try scanned([.day(Day(1))]) == all.filter { $0 >= 704 })
+    }
+
     @Test mutating func aSearchReadsOnlyRecordsWithADocumentOfTheSender() throws {
         #expect(try candidates(isNewestFirst: true) == [300, 64, 63])
         #expect(try candidates(.day(Day(1))).isEmpty)

@@ -127,6 +127,20 @@ import Wire
         #expect(try bench.store.address(of: ConfirmedNumber(Serial(year: 2026, serial: 999))) == nil)
     }
 
+    @Test func aRecoveredCentreGetsTheNumbersOfSingleCardsInMessagesThatItCanDecode() throws {
+        let scratch = try Scratch()
+        let bench = try StoreBench(scratch)
+        var turn = TerritoryTurn()
+        let count = UplinkLimits.downlinkItems + 1
+        turn.taken = (1...count).map { index in
+            let first = LogAddress(author: Fixture.seat.author, index: EntryIndex(index))
+            return .receipts(first: first, year: 2026, serials: [UInt32(index)], findings: [])
+        }
+        try bench.store.commit(turn)
+        let messages = try bench.store.told(after: 0)
+        #expect(messages.map(\.items.count) == [count - 1, 1] && messages.last?.through == EntryIndex(count))
+    }
+
     @Test func rangesRespectLimitsAndEveryDigestIsComputed() throws {
         let scratch = try Scratch()
         var bench = try StoreBench(scratch)

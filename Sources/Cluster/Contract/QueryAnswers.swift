@@ -61,6 +61,8 @@ package struct QueryAnswer: PlainAnswer, DescribedValue {
     package var gaps: [String] = []
     /// Sentences that say what was counted.
     package var notes: [String] = []
+    /// True for a provisional result from the cards at one territory's node.
+    @OptionalMember package var local = false
 
     package init() {}
 
@@ -89,6 +91,8 @@ package struct QueryCardsAnswer: PlainAnswer, DescribedValue {
     package var missing: [ReportRunAnswer.MissingSource] = []
     package var gaps: [String] = []
     package var notes: [String] = []
+    /// True for a provisional result from the cards at one territory's node.
+    @OptionalMember package var local = false
 
     package init() {}
 

@@ -99,16 +99,18 @@ package struct RecordListAnswer: PlainAnswer, DescribedValue {
         @OptionalMember package var about: JSONValue = .null
         /// In a search: name, birth date and number of the matching person or organisation.
         @OptionalMember package var party: String? = nil
+        /// In a search: true if the name or birth date differs from the query.
+        @OptionalMember package var isApproximate: Bool = false
         /// In a search: provisional number of the matching record to which this one refers.
         @OptionalMember package var refersTo: String? = nil
         /// In a search: true if the record has conflicting values.
         @OptionalMember package var hasConflicts: Bool = false
-        /// In the list of unsent documents: `register`, `correct`, `cancel` or `zero`.
+        /// In the list of unsent documents: `register`, `correct`, `cancel` or `zero`. Elsewhere only `zero`.
         @OptionalMember package var act: String? = nil
 
         private enum CodingKeys: String, CodingKey {
             case number, provisional, kind, territory, state, at, sender, document, caseNumber = "case_no", about
-            case party, refersTo, hasConflicts, act
+            case party, isApproximate, refersTo, hasConflicts, act
         }
 
         package init(

@@ -19,6 +19,20 @@ package struct RecordSearchRequest: PlainRequest, DescribedValue {
 
     package init() {}
 
+    /// The request with a date or year from the end of `surname` as the birth date, as in `Ким Олег, 03.02.1981 г.р.`
+    package var splittingBirth: RecordSearchRequest {
+        guard birth == nil, let text = surname, let start = text.firstIndex(where: \.isNumber),
+            let end = text.lastIndex(where: \.isNumber), text[..<start].last?.isLetter == false,
+            let last = text[..<start].lastIndex(where: \.isLetter)
+        else { return self }
+        let date = String(text[start...end])
+        let isDate = Day(written: date) != nil || date.split(separator: ".").count == 3
+        guard isDate || Day.birthYear(date) != nil else { return self }
+        var request = self
+        (request.surname, request.birth) = (String(text[...last]), Day(written: date)?.text ?? date)
+        return request
+    }
+
     package init(_ query: PersonFindRequest) {
         (iin, bin, document) = (query.iin, query.bin, query.document)
         (surname, name, patronymic, birth) = (query.surname, query.name, query.patronymic, query.birth)
@@ -46,6 +60,10 @@ package enum LocalWords {
         en: "INCOMPLETE: this node has not yet received all records of its territory, so results may lack some.",
         kk: "ТОЛЫҚ ЕМЕС: бұл торап өз аумағының барлық жазбасын әлі алған жоқ, нәтижеде кейбірі болмауы мүмкін.",
         ru: "НЕПОЛНО: узел ещё не получил все записи своей территории, поэтому часть из них может отсутствовать.")
+    package static let partnerAway = Labels(
+        en: "INCOMPLETE: the partner node is not connected, so its latest cards may be missing.",
+        kk: "ТОЛЫҚ ЕМЕС: серіктес торап қосылмаған, оның соңғы карточкалары болмауы мүмкін.",
+        ru: "НЕПОЛНО: нет связи с парным узлом, поэтому его последние карточки могут отсутствовать.")
     package static let rebuildingWarning = rebuilding.en
     package static let unsent = Labels(
         en: "Documents waiting to be sent", kk: "Жіберуді күтіп тұрған құжаттар", ru: "Документы, ожидающие отправки")
@@ -56,7 +74,8 @@ package enum LocalWords {
     /// Returns why a search lists a record, and whether the record has a conflict.
     package static func match(of line: RecordListAnswer.Line, in language: Language) -> String {
         let parts = [
-            line.party, line.refersTo.map { "\(refersTo[language]): \($0)" },
+            line.party, line.isApproximate ? approximate[language] : nil,
+            line.refersTo.map { "\(refersTo[language]): \($0)" },
             line.hasConflicts ? ConflictMark.label[language] : nil,
         ]
         return parts.compactMap(\.self).joined(separator: " · ")
@@ -66,9 +85,12 @@ package enum LocalWords {
         switch line.act {
         case "correct": Labels(en: "correction", kk: "түзету", ru: "исправление")
         case "cancel": Labels(en: "cancellation", kk: "күшін жою", ru: "аннулирование")
+        case "zero": Labels(en: "zero report", kk: "нөлдік есеп", ru: "нулевой отчёт")
         default: Labels(en: "new card", kk: "жаңа карточка", ru: "новая карточка")
         }
     }
 
+    private static let approximate = Labels(
+        en: "not an exact match", kk: "дәл сәйкес емес", ru: "неточное совпадение")
     private static let refersTo = Labels(en: "refers to", kk: "сілтеме", ru: "ссылается на")
 }

@@ -1,4 +1,5 @@
 package import Records
+import Roles
 package import Storage
 package import StoreBase
 import Wire
@@ -43,23 +44,24 @@ struct EntryTermIndex {
     }
 
     /// Indexes some pending words. The last word of each log of the territory waits until it is full.
-    func advance(newEntries: Int) throws {
+    func advance(after appended: [AppendedEntry], taken: Int) throws {
         let words: [(word: Int64, bits: Int64)] = try connection.rows(
             """
             SELECT word, bits FROM entry_term WHERE term = ?
                 AND NOT EXISTS(SELECT 1 FROM state WHERE (author << 40 | last) >> 6 = word)
                 AND NOT EXISTS(SELECT 1 FROM former WHERE (author << 40 | local) >> 6 = word)
             ORDER BY word DESC LIMIT ?
-            """, Self.pending, Self.stepWords + newEntries / 32
+            """, Self.pending, Self.stepWords + (appended.count + taken) / 32
         ) { (word: $0.integer(0), bits: $0.integer(1)) }
         for (word, bits) in words {
             let insert = try connection.statement("INSERT INTO entry_term VALUES(?, ?, ?) \(TermBitmaps.merging)")
-            for (key, bits) in try bitmaps(of: word, bits).rows { try insert.run(key.term, key.word, bits) }
+            for (key, bits) in try bitmaps(of: word, bits, appended).rows { try insert.run(key.term, key.word, bits) }
             try connection.statement("DELETE FROM entry_term WHERE term = ? AND word = ?").run(Self.pending, word)
         }
     }
 
-    private func bitmaps(of word: Int64, _ bits: Int64) throws -> TermBitmaps {
+    /// - Parameter appended: consecutive entries that need no decoding.
+    private func bitmaps(of word: Int64, _ bits: Int64, _ appended: [AppendedEntry]) throws -> TermBitmaps {
         let select = try connection.statement(
             """
             SELECT at, bytes, coalesce(
@@ -72,7 +74,9 @@ struct EntryTermIndex {
         select.bind(word << 6, bits)
         var bitmaps = TermBitmaps()
         while try select.next() {
-            let (terms, isOpening) = Self.decode(select.bytes(1))
+            let place = Int(select.integer(0) - (appended.first?.at.packed ?? 0))
+            let (terms, isOpening) =
+                appended.indices.contains(place) ? Self.terms(of: appended[place].entry) : Self.decode(select.bytes(1))
             bitmaps.add(terms, at: select.integer(0))
             guard isOpening, let record = select.optionalInteger(2) else { continue }
             let linked: [[RecordTerm]] = try connection.rows(
@@ -87,7 +91,10 @@ struct EntryTermIndex {
     }
 
     private static func decode(_ bytes: [UInt8]) -> (terms: [RecordTerm], isOpening: Bool) {
-        guard let entry = try? EntryCodec.decode(bytes) else { return ([.corrupt], false) }
+        (try? EntryCodec.decode(bytes)).map(terms) ?? ([.corrupt], false)
+    }
+
+    private static func terms(of entry: Entry) -> (terms: [RecordTerm], isOpening: Bool) {
         guard case .document(let document) = entry.body else { return ([], false) }
         return (RecordTerm.all(of: document, at: entry.stamp), document.act.opens)
     }

@@ -11,10 +11,8 @@ extension TerritoryWriter {
     /// boundaries, so the new range is cut out of older rows.
     func insert(first: LogAddress, year: UInt16, serials: [UInt32]) throws {
         let end = first.packed + Int64(serials.count)
-        let older = try connection.statement(
-            "SELECT first, year, serials FROM receipts WHERE first > ? AND first < ? ORDER BY first")
-        // No row is longer than `longest`, so rows that begin earlier cannot overlap.
-        older.bind(first.packed - Int64(ReceiptRows.longest), end)
+        let older = try connection.statement(ReceiptRows.overlapping)
+        older.bind(first.packed, end)
         var cut: [(first: Int64, year: UInt16, serials: [UInt32])] = []
         while try older.next() {
             let row = (older.integer(0), UInt16(clamping: older.integer(1)), SerialBytes.decode(older.bytes(2)))
@@ -69,8 +67,22 @@ extension TerritoryWriter {
 }
 
 enum ReceiptRows {
-    /// Greatest number of entries in one row. The centre never sends more in one item.
-    static let longest = 1 << 14
+    /// Query for the rows that can have an address from `?1` to before `?2`. Only one of them can begin earlier.
+    static let overlapping = """
+        SELECT first, year, serials FROM receipts
+        WHERE first >= coalesce((SELECT max(first) FROM receipts WHERE first <= ?1), 0) AND first < ?2 ORDER BY first
+        """
+
+    /// Query for the rows of year `?2` that can have the number `?1`. The row of a single card has only its `lowest`.
+    static let numbered = """
+        SELECT first, serials, lowest FROM receipts WHERE lowest = ?1
+        UNION ALL SELECT first, serials, lowest FROM receipts
+        WHERE length(serials) > 4 AND lowest < ?1 AND lowest >= ?2 << 32 ORDER BY lowest DESC
+        """
+
+    /// The index is no schema step, so an earlier release can still open the file.
+    static let batchIndex = "CREATE INDEX IF NOT EXISTS receipts_of_batch ON receipts(lowest) WHERE length(serials) > 4"
+
     /// Tables with rows that depend on an entry of the centre's own log.
     static let ofCentre = [
         ("entries", "at"), ("amendments", "at"), ("unlinked", "at"), ("salts", "at"), ("decisions", "at"),
@@ -112,10 +124,8 @@ extension TerritoryStore {
         let author = other ?? seat.author
         return try file.read { connection in
             let begin = LogAddress(author: author, index: 0).packed
-            let select = try connection.statement(
-                "SELECT first, year, serials FROM receipts WHERE first > ? AND first < ? ORDER BY first")
-            select.bind(
-                LogAddress(author: author, index: index).packed - Int64(ReceiptRows.longest), begin + 1 << 40)
+            let select = try connection.statement(ReceiptRows.overlapping)
+            select.bind(LogAddress(author: author, index: index).packed, begin + 1 << 40)
             var all = try (other == nil ? LostActs.messages(connection) : []).map {
                 Uplink.ReceivedNumbers(author: author.number, through: index, items: $0, isLast: false)
             }
@@ -137,7 +147,7 @@ extension TerritoryStore {
                 items.append(item)
                 bytes += item.count
                 through = last
-                if bytes >= UplinkLimits.toldBytes {
+                if bytes >= UplinkLimits.toldBytes || items.count == UplinkLimits.downlinkItems {
                     all.append(
                         Uplink.ReceivedNumbers(
                             author: author.number, through: through, items: items, isLast: false))

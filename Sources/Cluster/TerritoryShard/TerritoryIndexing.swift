@@ -40,7 +40,7 @@ package struct TerritoryIndexing: Sendable {
         if store.recovered.mustRebuildIndex { try NodeIndex.remove(path: path) }
         let index = try NodeIndex(path: path, owner: owner, limits: limits)
         if store.growingLogs.contains(where: { index.indexedUpTo($0.author) > $0.index }) { try index.clear() }
-        // Earlier releases did not index document ids and normalised numbers, so lookups would miss their entries.
+        // Earlier releases indexed other terms, so lookups would miss their entries.
         if index.hasRowsOfEarlierRelease { try index.clear() }
         let file = store.file
         index.makeStoreDurable = { () throws(StorageError) in try makeDurable(file) }
@@ -59,15 +59,19 @@ package struct TerritoryIndexing: Sendable {
     /// Completes the index at a start if that takes less than a second. Otherwise only notes how many rows are missing,
     /// and the caller runs `complete` beside the node.
     package func begin() throws(StorageError) {
-        let missing = missingRows
+        let missing = try missingRows()
         if missing <= index.limits.rowsAtStart { try complete() } else { index.lacks = missing }
     }
 
     /// Entries that are not in the index, at most. The number of those of other authors is unknown, but each came at a
-    /// position of the downlink.
-    private var missingRows: EntryIndex {
+    /// position of the downlink, and has a salt.
+    private func missingRows() throws(StorageError) -> EntryIndex {
         let state = store.recovered
         var missing = hasDownlink ? 0 : EntryIndex(state.downlink)
+        if missing > 0, !state.awaitsDownlink {
+            let salts: Int64? = try store.file.read { try $0.row("SELECT count(*) FROM salts") { $0.integer(0) } }
+            missing = min(missing, EntryIndex(salts ?? 0))
+        }
         for (author, last) in [(store.seat.author, state.last)] + state.formers.map({ ($0.author, $0.local) }) {
             missing += last - min(last, index.indexedUpTo(author))
         }
@@ -90,7 +94,7 @@ package struct TerritoryIndexing: Sendable {
     package func complete(
         _ note: @escaping IndexingReport.Note = { _ in }, goesOn: () throws(StorageError) -> Void = {}
     ) throws(StorageError) -> Int {
-        var report = IndexingReport(of: missingRows, in: index, note)
+        var report = IndexingReport(of: try missingRows(), in: index, note)
         var count = 0
         for end in store.growingLogs { count += try complete(upTo: end, &report, goesOn) }
         count += try completeForeign(&report, goesOn)
@@ -336,10 +340,9 @@ package struct TerritoryIndexing: Sendable {
                 write.value.map { FieldValue(field: write.field, value: $0) }
             })
         let edition = catalogue.edition(on: document.edition)
-        let terms = edition.kind(document.kind).map {
-            edition.searchTerms(of: values, kind: $0, document: document.document)
-        }
-        return (terms ?? []).map { blind.token($0.domain, $0.text) }
+        guard let kind = edition.kind(document.kind) else { return [] }
+        return blind.searchTokens(
+            of: values, kind: kind, in: edition, document: document.document, opens: document.act.opens)
     }
 }
 

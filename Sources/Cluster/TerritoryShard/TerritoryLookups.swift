@@ -137,7 +137,10 @@ extension TerritoryStore {
     ) throws(StorageError) -> [(at: LogAddress, bytes: [UInt8])] {
         try file.read { connection in
             let select = try connection.statement(
-                "SELECT at, bytes FROM entries WHERE at > ? AND (at < ? OR at >= ?) ORDER BY at LIMIT ?")
+                """
+                SELECT at, bytes FROM entries WHERE at > ?1 AND at < ?2
+                UNION ALL SELECT at, bytes FROM entries WHERE at >= max(?1 + 1, ?3) ORDER BY at LIMIT ?4
+                """)
             let own = LogAddress(author: seat.author, index: 0).packed
             select.bind(address?.packed ?? 0, own, own + 1 << 40, Int64(limit))
             var rows: [(at: LogAddress, bytes: [UInt8])] = []
@@ -170,12 +173,11 @@ extension TerritoryStore {
         try file.read { connection in
             // Usually the first row has the number. But one old number in a batch, of a document that another territory
             // registered long before, moves the batch's row far back. So the search ends only with the year.
-            let select = try connection.statement(
-                "SELECT first, year, serials FROM receipts WHERE lowest <= ? ORDER BY lowest DESC")
-            select.bind(Int64(number.number.year) << 32 | Int64(number.number.serial))
+            let select = try connection.statement(ReceiptRows.numbered)
+            select.bind(Int64(number.number.year) << 32 | Int64(number.number.serial), Int64(number.number.year))
             defer { select.reset() }
-            while try select.next(), select.integer(1) == Int64(number.number.year) {
-                let serials = select.bytes(2)
+            while try select.next() {
+                let serials = select.bytes(1)
                 for place in 0..<serials.count / 4
                 where SerialBytes.serial(serials, at: place) == number.number.serial {
                     return LogAddress(packed: select.integer(0) + Int64(place))

@@ -69,6 +69,7 @@ package final class TerritoryStore: Sendable {
         if !isReadOnly, try !file.read(EntryTermIndex.exists) {
             try file.turn(synced: false) { try EntryTermIndex(connection: $0).create() }
         }
+        if !isReadOnly { try file.turn(synced: false) { try $0.execute(ReceiptRows.batchIndex) } }
         hasTermIndex = try file.read(EntryTermIndex.exists)
         toldIndex = toldMark.lastAcknowledged(by: seat.author.number)
         recovered = state
@@ -102,7 +103,7 @@ package final class TerritoryStore: Sendable {
                 try JournalIndex(connection: connection)
                     .advance(by: writer.journalEntries + JournalIndex.stepEntries, in: seat.territory)
             }
-            try EntryTermIndex(connection: connection).advance(newEntries: turn.appended.count + turn.taken.count)
+            try EntryTermIndex(connection: connection).advance(after: turn.appended, taken: turn.taken.count)
             return (writer.memory, writer.amended, writer.hasDeleted)
         }
         memory.withLock { $0 = after }

@@ -2,14 +2,30 @@ import Contract
 import NodeBase
 
 extension Answering {
-    /// Forwards a person query. If the centre is unavailable, the query fails with the territory's own cards attached.
-    func findPersons(_ question: Question) async -> Reply {
+    /// Returns the centre's reply, and the problem if the centre is unavailable.
+    private func forwardRead(_ question: Question) async -> (reply: Reply, outage: ProblemAnswer?) {
         let reply: Reply
         do throws(ProblemAnswer) { reply = try await forward(question) } catch { reply = .problem(error) }
-        guard (502...504).contains(reply.status), var problem = try? ProblemAnswer(json: reply.json()) else {
-            return reply
+        var problem = (502...504).contains(reply.status) ? try? ProblemAnswer(json: reply.json()) : nil
+        problem?.isDefinite = true
+        return (reply, problem)
+    }
+
+    /// Answers a local query, or forwards a national one. A national query never gets a local result.
+    func query(_ question: Question) async throws(ProblemAnswer) -> Reply {
+        if (try? JSONReader.read(question.call.body))?["local"] == .bool(true) { return try await answerHere(question) }
+        let (reply, outage) = await forwardRead(question)
+        guard var problem = outage else { return reply }
+        if let request: QueryRequest = try? question.call.request(), request.nationalMember == nil {
+            problem.remedy = NodeError.offersLocalQuery.problem.remedy
         }
-        problem.isDefinite = true
+        return .problem(problem)
+    }
+
+    /// Forwards a person query. If the centre is unavailable, the query fails with the territory's own cards attached.
+    func findPersons(_ question: Question) async -> Reply {
+        let (reply, outage) = await forwardRead(question)
+        guard var problem = outage else { return reply }
         do throws(NodeError) {
             let query: PersonFindRequest = try question.call.request()
             var call = ServiceCall(.searchRecords, body: RecordSearchRequest(query).bytes, caller: question.call.caller)
@@ -31,6 +47,9 @@ extension Answering {
 }
 
 extension NodeError {
+    fileprivate static let offersLocalQuery = NodeError(
+        .noLine, "Nothing was counted.",
+        remedy: "Repeat the query later, or count this office's own cards now with a local query (--local).")
     fileprivate static let registersNotAsked = NodeError(
         .noLine, "There is no connection to the centre, so the national registers were not asked.")
 }

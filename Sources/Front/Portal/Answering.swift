@@ -59,6 +59,9 @@ package struct Answering: Sendable {
                 return try await answerFeed(question)
             }
             if isTerritory, question.call.operation == .findPersons { return await findPersons(question) }
+            if isTerritory, [.runQuery, .listQueryCards].contains(question.call.operation) {
+                return try await query(question)
+            }
             let isHeld = question.call.operation == .listFindings && question.call.query["held"] == "true"
             if row.scope == .centre, isTerritory, !isHeld { return try await forward(question) }
             // A starting node can have applied its recovery during the wait for a leader.

@@ -35,6 +35,9 @@ package struct CountPlan: Hashable, Sendable {
         case pairs(of: FactColumn, ArticlePairs)
     }
 
+    /// Greatest sum of a figure, in units or hundredths. The limit leaves room for later totals over territories and
+    /// card kinds.
+    package static let sumLimit: UInt128 = 100_000_000_000_000_000
     /// The value of `kind` in a plan that counts the duties of senders (`DutyRow`).
     package static let duties = "*"
     /// The test for duties that are met: a document or a zero report arrived.

@@ -16,11 +16,14 @@ package struct QueryCommand: Command {
               esep query CR-1 --fields --data centre
               esep query CR-1 --where articles.code=CC-188 --where marks=MINOR \\
                 --period 2026 --by territory --by month --compare 2025 --data centre
+              esep query CR-1 --local --period 2026-12 --by articles.code --data kz-75
               esep query WN-1 --where 'started<2025-12-28' --without WN-2 --list \\
                 --basis "order 7" --purpose review --data centre
             """)
 
     @Argument(help: "The card kind: CR-1. With --indicator, the form: 1-M.") var kind: String
+    @Flag(help: "At a territory's node: count its own cards, also offline. The result is provisional.") var local =
+        false
     @Option(name: .customLong("where"), help: "A condition. All conditions must hold.") var conditions: [String] = []
     @Option(help: "2026, 2026-Q1, 2026-03, 2026-W10, or 2026-03-01..2026-04-15. Default: all days.") var period: String?
     @Option(help: "The date field for --period, month and week. Default: the accounting date.") var date: String?
@@ -73,7 +76,7 @@ package struct QueryCommand: Command {
         (request.with, request.without, request.indicator, request.cut) = (with, without, indicator, cut)
         (request.sum, request.persons, request.compare, request.rate) = (sum, persons, compare, rate)
         (request.sort, request.ascending, request.top) = (sort, ascending, top)
-        (request.link, request.share) = (link, share)
+        (request.link, request.share, request.local) = (link, share, local && !fields)
         return request
     }
 

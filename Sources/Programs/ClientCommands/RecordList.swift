@@ -87,7 +87,7 @@ struct RecordList: Command {
         for record in records {
             table.add(
                 record.at.map(LocalTime.text) ?? "", record.number ?? "–", record.provisional,
-                language.word(record.state),
+                language.word(record.state) + (record.act == nil ? "" : ", " + LocalWords.act(of: record)[language]),
                 record.sender ?? "", record.document ?? "", record.caseNumber ?? "")
         }
         return table.text

@@ -17,8 +17,9 @@ struct RecordSearchCommand: NodeCommand {
     @Option(help: "Twelve digits, or - to read them from standard input.") var iin: String?
     @Option(help: "The twelve digits of an organisation.") var bin: String?
     @Option(help: "A current or previous surname, a whole name, or the name of an organisation.") var surname: String?
-    @Option(help: "With --surname: the first name or its initial.") var name: String?
-    @Option(help: "With --surname: the birth date or year.") var birth: String?
+    @Option(help: "The first name or its initial.") var name: String?
+    @Option(help: "The patronymic or its initial.") var patronymic: String?
+    @Option(help: "The birth date or year.") var birth: String?
     @Option(help: "A whole number plate.") var plate: String?
     @Option(name: .customLong("case"), help: "A case number, current or earlier.") var caseNumber: String?
     @Option(help: ArgumentHelp("Continue a list with the cursor printed below it.", valueName: "cursor"))
@@ -28,8 +29,10 @@ struct RecordSearchCommand: NodeCommand {
     @OptionGroup var target: NodeOptions
 
     mutating func validate() throws {
-        if surname == nil, name != nil || birth != nil { throw ValidationError("--name and --birth need --surname.") }
-        if [iin, bin, surname, plate, caseNumber].allSatisfy({ $0 == nil }) {
+        if surname == nil, [name, patronymic, birth].count(where: { $0 != nil }) == 1 {
+            throw ValidationError("Add --surname, or give two of --name, --patronymic and --birth.")
+        }
+        if [iin, bin, surname, name, patronymic, plate, caseNumber].allSatisfy({ $0 == nil }) {
             throw ValidationError("Give --iin, --bin, --surname, --plate or --case.")
         }
     }
@@ -37,7 +40,7 @@ struct RecordSearchCommand: NodeCommand {
     func execute() async throws {
         var request = RecordSearchRequest()
         request.iin = try iin.map { try SecretWord.read($0, "--iin") }
-        (request.surname, request.name, request.birth) = (surname, name, birth)
+        (request.surname, request.name, request.patronymic, request.birth) = (surname, name, patronymic, birth)
         (request.bin, request.plate, request.caseNumber) = (bin, plate, caseNumber)
         let found: RecordListAnswer = try await connection.withClient {
             try await $0.ask(.searchRecords, request, query: [("after", after)] + basis.given)

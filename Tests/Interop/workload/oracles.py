@@ -6,6 +6,7 @@ import http.client
 import json
 import urllib.parse
 
+import local_queries
 from nodes import TODAY, proof
 from workload.inputs import MARKUP, content
 from workload.network import OFFICES, WHY, Fatal, remaining
@@ -188,12 +189,15 @@ def check_all_records(state):
         record = state.national[name]
         if record["state"] == "accounted" and (iin := record["fields"].get("person.iin", "unknown")) != "unknown":
             office = state.network.nodes["other" if "KZ-75" in state.holders[name] else "second"]
-            if state.number(name, office.name) not in str(list(office.pages("record-search", {"iin": iin}, kind=record["kind"]))):
+            if state.number(name, office.name) not in str(
+                list(office.pages("record-search", {"iin": iin}, kind=record["kind"]))
+            ):
                 state.fail("an office finds its records", "", iin, name)
     check_wanted(state, state.notices)
     of_centre = {step["body"]["kind"] for step in state.steps if step["do"] == "step"}
     for kind in sorted({record["kind"] for record in state.national.values()} - of_centre):
         check_queries(state, kind)
+    check_local_queries(state)
     check_pages(state)
 
 
@@ -224,6 +228,25 @@ def check_queries(state, kind):
             rows = {row["codes"][0]: row["value"] for row in result.get("rows", [])}
             if status == 200 and not collections.Counter(values).items() <= rows.items():
                 state.fail("a query counts the records", f"{kind} {path}", (rows, values))
+
+
+def check_local_queries(state):
+    """An office learns nothing more about a record that it has released."""
+    network, dice = state.network, state.inputs.dice
+    released = [step["record"] for step in state.steps if step["do"] == "transfer" and step["body"]["release"]]
+    kinds = {one["kind"] for one in state.national.values()} - {state.national.get(n, {}).get("kind") for n in released}
+
+    def asking(node):
+        return lambda path, request: node.call(path, request, **WHY, **({} if path == "query" else {"limit": 10_000}))[
+            1
+        ]
+
+    for kind in sorted(kinds) * max(1, len(state.steps) // 200):
+        name, fields = dice.choice(sorted(OFFICES)), state.inputs.fields[kind].values()
+        nodes = asking(network.nodes[name]), asking(network.centre)
+        query, local, national = local_queries.compare(dice, kind, fields, OFFICES[name], *nodes)
+        if local != national:
+            state.fail("an office counts as the centre does", kind, (name, query, local, national))
 
 
 def check_pages(state):

@@ -2,7 +2,7 @@ package import Law
 package import Reports
 
 /// The facts of one merged record that is not cancelled.
-package struct FactRow: Hashable, Sendable {
+package struct FactRow: CardFacts, Hashable, Sendable {
     package var kind: String
     /// `SENDER/DOCUMENT` of the document that opened the record.
     package var name: String
@@ -29,17 +29,13 @@ package struct FactRow: Hashable, Sendable {
     }
 
     package func value(_ column: FactColumn) -> FactValue {
-        values[column.name] ?? .absent
+        switch column {
+        case .territory: .text(territory)
+        case .sender: .text(String(name.prefix { $0 != "/" }))
+        default: values[column.name] ?? .absent
+        }
     }
 
-    /// The sender of the document that opened the record.
-    var sender: String { String(name.prefix { $0 != "/" }) }
-
-    /// The elements of a set column.
-    func elements(_ column: FactColumn) -> [String] {
-        guard case .text(let text) = value(column) else { return [] }
-        return text.split(separator: ",").map(String.init)
-    }
 }
 
 /// Answers plans from rows in memory, in the simplest way. Tests compare the store's figures with its answers.
@@ -57,7 +53,7 @@ package struct FactTables: Sendable {
         if plan.kind == CountPlan.duties { return DutyRow.answer(plan, from: duties) }
         var members: [[FactValue]: [FactRow]] = [:]
         for row in matching(plan.kind, plan.test, plan.accounted, plan.joins) {
-            for key in keys(of: row, plan.groups) { members[key, default: []].append(row) }
+            for key in row.keys(in: plan.groups) { members[key, default: []].append(row) }
         }
         // Without groups there is always one row, even if nothing was counted, as in SQL.
         if plan.groups.isEmpty && members.isEmpty { members[[]] = [] }
@@ -99,22 +95,6 @@ package struct FactTables: Sendable {
         let found = matching(beside.kind, beside.test, beside.accounted, beside.joins)
         return rows.map { row in
             found.filter { beside.hasKeys(of: $0, beside: row) }.compactMap { Self.number($0.value(column)) }.max()
-        }
-    }
-
-    /// Returns the groups of a row: one, or one for each element of a set.
-    private func keys(of row: FactRow, _ groups: [CountPlan.Group]) -> [[FactValue]] {
-        groups.reduce([[]]) { keys, group in
-            let values: [FactValue] =
-                switch group {
-                case .territory: [.text(row.territory)]
-                case .sender: [.text(row.sender)]
-                case .kind: [.text(row.kind)]
-                case .column(let column): [row.value(column)]
-                case .buckets, .pairs: preconditionFailure("no form groups by ranges")
-                case .elements(let column): row.elements(column).map { .text($0) }
-                }
-            return keys.flatMap { key in values.map { key + [$0] } }
         }
     }
 
@@ -176,44 +156,6 @@ extension FactJoin.Key {
         switch self {
         case .columns(_, let other), .reference(let other): row.value(other)
         case .subject(_, let other): row.subjects[other].map { .integer($0) } ?? .absent
-        }
-    }
-}
-
-extension FactRow {
-    /// Returns true if the test holds for this row. `FactTest` describes empty columns.
-    package func passes(_ test: FactTest) -> Bool {
-        switch test {
-        case .always:
-            return true
-        case .all(let parts):
-            return parts.allSatisfy(passes)
-        case .any(let parts):
-            return parts.contains(where: passes)
-        case .not(let part):
-            return !passes(part)
-        case .present(let column):
-            return value(column) != .absent
-        case .isOneOf(let column, let values) where column.storage == .textSet:
-            return elements(column).contains { values.contains(.text($0)) }
-        case .isOneOf(let column, let values):
-            return value(column) != .absent && values.contains(value(column))
-        case .compare(let left, let comparison, let right):
-            guard let left = number(left), let right = number(right) else { return false }
-            return comparison.holds(left, right)
-        case .isLate:
-            return isLate
-        }
-    }
-
-    private func number(_ term: FactTerm) -> Int64? {
-        switch term {
-        case .column(let column): FactTables.number(value(column))
-        case .constant(let number): number
-        case .sum(let parts): parts.reduce(0) { $0 + (number($1) ?? 0) }
-        case .count(let column):
-            column.storage == .textSet ? Int64(elements(column).count) : value(column) == .absent ? 0 : 1
-        case .offset(let inner, let by): number(inner).map { $0 + by }
         }
     }
 }

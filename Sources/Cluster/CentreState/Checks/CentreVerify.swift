@@ -41,9 +41,11 @@ package struct CentreCheck {
             var verification = Verification(compared: 0, differences: [])
             for author in try CentreAuthor.all(connection).values.sorted(by: { $0.number < $1.number }) {
                 var chain = LogChain.genesis(cluster: store.cluster, author: author.number.number)
-                let kept = try digests(of: author.number, connection)
                 let rows = try connection.statement(
-                    "SELECT at, bytes FROM archive WHERE at BETWEEN ? AND ? ORDER BY at")
+                    """
+                    SELECT at, bytes, digest FROM archive LEFT JOIN chain USING(at)
+                    WHERE at BETWEEN ? AND ? ORDER BY at
+                    """)
                 rows.bind(
                     LogAddress(author: author.number, index: 0).packed,
                     LogAddress(author: author.number, index: (1 << 40) - 1).packed)
@@ -55,7 +57,7 @@ package struct CentreCheck {
                         verification.differs("author \(author.number.number): entry \(chain.index) is missing")
                         break
                     }
-                    if let digest = kept[at.index], digest != chain.digest {
+                    if let digest = rows.isNull(2) ? nil : Digest(rows.bytes(2)), digest != chain.digest {
                         verification.differs(
                             "author \(author.number.number): an entry up to \(at.index) is not what was sent")
                         break
@@ -69,15 +71,6 @@ package struct CentreCheck {
             }
             return verification
         }
-    }
-
-    private func digests(of author: AuthorNumber, _ connection: Connection) throws -> [EntryIndex: Digest] {
-        let select = try connection.statement("SELECT at, digest FROM chain WHERE at BETWEEN ? AND ?")
-        select.bind(
-            LogAddress(author: author, index: 0).packed, LogAddress(author: author, index: (1 << 40) - 1).packed)
-        var digests: [EntryIndex: Digest] = [:]
-        while try select.next() { digests[LogAddress(packed: select.integer(0)).index] = Digest(select.bytes(1)) }
-        return digests
     }
 
     /// Derives every account again from the archive and compares the result with the stored rows, in one snapshot.

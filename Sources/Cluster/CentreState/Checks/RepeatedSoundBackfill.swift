@@ -1,6 +1,7 @@
 import Accounts
 import Records
 import Storage
+import StoreBase
 import Vault
 
 /// Adds `repeatedSoundKeys` for the subjects that a release before 6 has indexed.

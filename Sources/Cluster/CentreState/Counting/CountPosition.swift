@@ -50,6 +50,19 @@ package struct CountPosition: Hashable, Sendable {
     package var hasUnconfirmedRegisters = false
 }
 
+extension CountPosition {
+    /// Describes a count at a territory's node, which has no position in the Raft log.
+    ///
+    /// - Parameter began: Unix milliseconds of the territory's first entry.
+    package init(territory: String, author: AuthorNumber, began: UInt64, now: UInt64, _ senders: SenderRegister) {
+        var frontier = Frontier(territory: territory, author: author, last: 0, acceptedMilliseconds: now)
+        frontier.beganMilliseconds = began
+        self.init(
+            index: LogIndex(0), milliseconds: now, frontiers: [frontier], closedLoads: senders.closedLoads,
+            hasUnconfirmedRegisters: !senders.unconfirmedRegisters.isEmpty)
+    }
+}
+
 extension CentreStore {
     /// Returns the position of a snapshot.
     ///

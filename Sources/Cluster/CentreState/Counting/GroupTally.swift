@@ -171,10 +171,6 @@ struct GroupTally {
         }
     }
 
-    /// Greatest sum of a figure, in units or hundredths. The limit leaves room for later totals over territories and
-    /// card kinds.
-    private static let sumLimit: UInt128 = 100_000_000_000_000_000
-
     /// Returns the figures of each lane; nil if a sum exceeds the limit.
     func rows() -> [[CountRow]]? {
         var rows = [[CountRow]](repeating: [], count: stride - 1)
@@ -184,7 +180,7 @@ struct GroupTally {
             for lane in rows.indices {
                 figure += steps[place * stride + lane]
                 guard present[place] >> Lanes(lane) & 1 != 0 else { continue }
-                guard figure.magnitude <= Self.sumLimit else { return nil }
+                guard figure.magnitude <= CountPlan.sumLimit else { return nil }
                 rows[lane].append(CountRow(groups: values, value: Int64(figure)))
             }
         }

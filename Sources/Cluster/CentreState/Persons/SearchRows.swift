@@ -1,6 +1,7 @@
 import Accounts
 import Law
 import Storage
+import StoreBase
 import Synchronization
 import Vault
 

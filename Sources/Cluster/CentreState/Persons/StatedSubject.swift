@@ -1,5 +1,6 @@
 import Accounts
 import Law
+import StoreBase
 import Synchronization
 import Vault
 

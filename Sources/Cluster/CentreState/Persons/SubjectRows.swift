@@ -1,6 +1,7 @@
 import Accounts
 import Law
 import Storage
+import StoreBase
 import Vault
 
 /// Data that the store keeps of each subject from level 4 on, as `PersonFinder` reads it.
@@ -180,20 +181,5 @@ extension CentreApply {
         SubjectRows(
             connection: connection, set: set, blind: store.blind,
             knownPersons: law.persons == .present && set == .present ? knownPersons : nil, values: values)
-    }
-}
-
-extension BlindIndexKey {
-    /// Returns the token under which the index has a key of persons. The key consists of hashes, which are not spread
-    /// evenly.
-    func token(_ tie: PersonTie) -> Token {
-        var bytes: [UInt8] = []
-        bytes.reserveCapacity(17)
-        for word in [tie.high, tie.low] {
-            withUnsafeBytes(of: word.littleEndian) { bytes.append(contentsOf: $0) }
-        }
-        let high = short(bytes)
-        bytes.append(1)
-        return Token(high: high, low: short(bytes))
     }
 }

@@ -1,6 +1,7 @@
 import Accounts
 package import Law
 import Storage
+import StoreBase
 import Vault
 
 /// Answer of a search for persons or organisations.

@@ -14,7 +14,7 @@ struct StoredFactRow {
     let subjects: [UInt16: SubjectNumber]
 
     /// False for a record that does not count, and so has no row.
-    var exists: Bool { record.isCounted && record.isOpened && !record.isCancelled }
+    var exists: Bool { record.hasFactRow }
 
     /// Binds the values to the parameters of `FactTable.row`.
     ///
@@ -60,4 +60,8 @@ extension CentreLaw {
         }
         return nation.successions.hasSucceeded(territory, to: region) ? region : territory
     }
+}
+
+extension DescribedRecord {
+    var hasFactRow: Bool { isCounted && isOpened && !isCancelled }
 }

@@ -41,6 +41,8 @@ package struct QueryRequest: PlainRequest, DescribedValue {
 
     /// Card kind, or a report form if `indicator` is given.
     package var kind: String
+    /// True to count the cards of the territory whose node receives the request, without the centre.
+    @OptionalMember package var local = false
     /// Texts of `QueryCondition`.
     @OptionalMember package var `where`: [String] = []
     @OptionalMember package var period: String? = nil
@@ -65,11 +67,21 @@ package struct QueryRequest: PlainRequest, DescribedValue {
 
     package init(kind: String) { self.kind = kind }
 
+    /// First member that only the centre can evaluate; nil if the query can be local.
+    package var nationalMember: String? {
+        let members = [
+            ("persons", persons), ("with", !with.isEmpty), ("without", !without.isEmpty), ("link", link != nil),
+            ("indicator", indicator != nil), ("cut", cut != nil),
+        ]
+        return members.first { $0.1 }?.0
+    }
+
     /// The request without the members that only shape a count.
     package var selection: QueryRequest {
         var plain = QueryRequest(kind: kind)
         (plain.where, plain.period, plain.date, plain.link) = (self.where, period, date, link)
         (plain.with, plain.without, plain.indicator, plain.cut) = (with, without, indicator, cut)
+        plain.local = local
         return plain
     }
 

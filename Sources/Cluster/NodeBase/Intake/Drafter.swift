@@ -101,6 +101,23 @@ package struct Drafter {
         }
     }
 
+    /// Line of a stream. The document is nil if its check has failed.
+    typealias Line = (document: CheckedDocument?, reading: Reading)
+
+    mutating func draft(_ slice: Range<Int>, of lines: DocumentLines, kind: String?, sender: String?, now: UInt64)
+        -> [Line]
+    {
+        lines.lines[slice].map { range in
+            let result = lines.bytes[range].withUnsafeBufferPointer {
+                check($0, kind: kind, sender: sender, receivedMilliseconds: now)
+            }
+            switch result {
+            case .success(let document): return (document, draft(document))
+            case .failure(let refusal): return (nil, .drafted(.refused(refusal.problems)))
+            }
+        }
+    }
+
     /// Refusal of a document with all its problems.
     package struct Refusal: Error {
         package var problems: [Problem]
@@ -115,7 +132,7 @@ package struct Drafter {
     ) -> Result<CheckedDocument, Refusal> {
         context.region = region
         context.receivedMilliseconds = receivedMilliseconds
-        switch checker.check(line, in: context) {
+        switch checker.check(line, as: kind, in: context) {
         case .refused(let problems):
             let errors = problems.filter { $0.severity == .error }
             return .failure(Refusal(problems: errors))
@@ -320,8 +337,8 @@ package struct Drafter {
         } catch {
             return .failed(error)
         }
-        let terms = document.edition.searchTerms(of: values, kind: document.kind, document: document.document)
-        let tokens = terms.map { blind.token($0.domain, $0.text) }
+        let tokens = blind.searchTokens(
+            of: values, kind: document.kind, in: document.edition, document: document.document, opens: act.opens)
         let draft = Draft(
             act: act, record: target ?? identity, identity: identity,
             content: blind.token("content", bytes: content.bytes), kind: document.kind.code,

@@ -12,6 +12,7 @@ package struct FirstDocument: Hashable, Sendable {
     package var caseNumber: String?
     /// Other numbers by which people find the card, such as the registration number.
     package var numbers: [String]
+    var isZero = false
 
     package init(
         day: Day? = nil, sender: String? = nil, document: String? = nil, caseNumber: String? = nil,
@@ -29,6 +30,7 @@ package struct FirstDocument: Hashable, Sendable {
         self.init(
             day: Day(milliseconds: stamp.milliseconds), sender: document.sender, document: document.document)
         milliseconds = stamp.milliseconds
+        isZero = document.act == .zero
         guard let kind = catalogue.edition(on: document.edition).kind(document.kind) else { return }
         for write in document.writes + opened {
             guard case .text(let text)? = write.value, let field = kind.field(write.field), field.placement == .clear

@@ -1,61 +1,22 @@
+package import Accounts
 package import Law
 import Records
 
 /// Search for a person or organisation in single cards. A number or the name is enough, because a card can lack either.
 package struct PartySearch: Sendable {
-    private let sought: PartyIdentity
-    private let year: Int?
-    /// Readings of the name. The surname's field can hold a whole name, in either order.
-    private var names: [PartyIdentity.Name] = []
-    /// Index terms of which each matching card has one.
-    package private(set) var terms: Set<SearchTerm> = []
+    package let names: NameSearch
+    /// Index terms of the numbers, and of an organisation's name.
+    package let terms: Set<SearchTerm>
 
     /// - Parameter year: year of birth, if the query has no date.
     package init(_ party: PartyIdentity, year: Int? = nil) {
-        (sought, self.year) = (party, year)
         var party = party
-        if let name = party.name, !Names.fold(name.surname).isEmpty {
-            names = [name]
-            let words = name.surname.split { $0.isWhitespace || $0 == "." || $0 == "," }.map(String.init)
-            if name.name.isEmpty { party.entityNames = [name.surname] }
-            if name.name.isEmpty, (2...3).contains(words.count) {
-                let hasThree = words.count == 3
-                names += [
-                    .init(surname: words[0], name: words[1], patronymic: hasThree ? words[2] : name.patronymic),
-                    .init(surname: words[words.count - 1], name: words[0], patronymic: name.patronymic),
-                ]
-            }
-        }
-        (party.name, party.previousNames) = (nil, names)
-        terms = Self.terms(of: party)
+        if let name = party.name, name.name.isEmpty { party.entityNames.append(name.surname) }
+        (names, terms) = (NameSearch(party, year: year), Set(party.exactTerms))
     }
 
-    package static func terms(of party: PartyIdentity) -> Set<SearchTerm> {
-        Set(party.searchTerms.map { SearchTerm(domain: $0.domain, text: $0.text) })
-    }
-
-    /// True if the card shares a number, or a name that its other details do not contradict.
-    package func matches(_ party: PartyIdentity) -> Bool {
-        let shared = Set(terms.intersection(Self.terms(of: party)).map(\.domain))
-        if !shared.isDisjoint(with: ["iin", "bin", "document", "entity"]) { return true }
-        guard !shared.isEmpty else { return false }
-        let births = party.birthDay.map { [$0] + party.previousBirthDays } ?? []
-        let hasBirth = births.contains { $0 == sought.birthDay ?? $0 && $0.civil.year == year ?? $0.civil.year }
-        guard hasBirth || births.isEmpty else { return false }
-        let hasFullName = shared != ["surname"]
-        return names.contains { name in
-            party.allNames.contains { stated in
-                let isNamed = Names.fold(name.surname) == Names.fold(stated.surname) && Self.fit(name.name, stated.name)
-                // Kazakh and Russian forms of a patronymic differ in their endings.
-                return (hasFullName || isNamed) && Self.fit(String(name.patronymic.prefix(1)), stated.patronymic)
-            }
-        }
-    }
-
-    /// True if one name begins with the other. A name can be missing or an initial.
-    private static func fit(_ one: String, _ other: String) -> Bool {
-        let (first, second) = (Names.fold(one), Names.fold(other))
-        return first.hasPrefix(second) || second.hasPrefix(first) || other.lowercased().hasPrefix(one.lowercased())
+    package func match(_ party: PartyIdentity) -> NameSearch.Match {
+        terms.isDisjoint(with: party.exactTerms) ? names.match(party) : .exact
     }
 }
 

@@ -1,5 +1,6 @@
 package import Contract
 package import Law
+import Records
 
 /// Conversion of the node's answers into answers of the API. Names of fields come from the catalogue.
 package struct Rendering {
@@ -65,6 +66,7 @@ extension RecordListAnswer.Line {
             number: number, provisional: provisional, kind: kind, territory: territory, state: state.rawValue,
             at: first.milliseconds.map(Moments.text), sender: first.sender, document: first.document,
             caseNumber: first.caseNumber)
+        if first.isZero { act = DocumentAct.zero.word }
     }
 }
 

@@ -9,7 +9,8 @@ extension AuthorNumber {
     package static let derived = AuthorNumber(firstMark.number + 1)
     /// Last position of a territory's downlink whose entries the index has.
     static let downlink = AuthorNumber(firstMark.number + 2)
-    /// Sum of the last indexed entries of all authors. Releases before feature level 6 do not update it.
+    /// Sum of the last indexed entries of all authors, times `IndexFile.termsVersion`. Releases before feature level 6
+    /// do not update it.
     static let coveredSum = AuthorNumber(firstMark.number + 3)
     /// Last subject whose keys of repeated sounds the index has. Releases before 6 do not update it.
     package static let repeatedSounds = AuthorNumber(firstMark.number + 4)
@@ -138,11 +139,17 @@ enum IndexFile {
             try cover.run(Int64(author.number), Int64(index))
         }
         try connection.statement(
-            "INSERT OR REPLACE INTO covered SELECT ?, coalesce(sum(upto), 0) FROM covered WHERE author < ?"
-        ).run(Int64(AuthorNumber.coveredSum.number), Int64(AuthorNumber.firstMark.number))
+            "INSERT OR REPLACE INTO covered SELECT ?, coalesce(sum(upto), 0) * ? FROM covered WHERE author < ?"
+        ).run(
+            Int64(AuthorNumber.coveredSum.number), Int64(IndexFile.termsVersion), Int64(AuthorNumber.firstMark.number))
         let kind = try connection.statement("INSERT OR IGNORE INTO kinds(number, code) VALUES(?, ?)")
         for (number, code) in kinds.enumerated() {
             try kind.run(Int64(number), code)
         }
     }
+}
+
+extension IndexFile {
+    /// Version of a territory's search terms. Each release rebuilds an index that has another, also after a rollback.
+    static let termsVersion: UInt64 = 2
 }

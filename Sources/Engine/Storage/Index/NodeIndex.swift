@@ -25,7 +25,7 @@ package final class NodeIndex: Sendable {
     package let limits: IndexLimits
     /// Reason why the file was deleted at this opening, so that everything is indexed again. Nil if it was not.
     package let deletion: String?
-    /// True if a release before feature level 6 was the last to add rows to the file before this opening.
+    /// True if a release with other search terms was the last to add rows to the file before this opening.
     package let hasRowsOfEarlierRelease: Bool
     /// Makes the store's rows durable, if the store does not sync them itself. After a power loss the index file would
     /// otherwise contain documents that the store has lost.
@@ -102,7 +102,8 @@ package final class NodeIndex: Sendable {
         }
         let covered = contents.state.covered
         hasRowsOfEarlierRelease =
-            covered.filter { $0.key < .firstMark }.values.reduce(0, &+) != covered[.coveredSum] ?? 0
+            covered.filter { $0.key < .firstMark }.values.reduce(0, &+) &* IndexFile.termsVersion != covered[
+                .coveredSum] ?? 0
         self.scratch = scratch
         self.isReadOnly = isReadOnly
         self.limits = limits

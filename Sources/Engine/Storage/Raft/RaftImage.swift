@@ -135,8 +135,8 @@ struct RaftImage: Sendable {
     }
 
     /// Returns the positions of these entries, in order.
-    func places(from first: LogIndex, through last: LogIndex) -> ArraySlice<Place> {
-        places[place(of: first)...].prefix { $0.first <= last }
+    func places(from first: LogIndex, through last: LogIndex) -> some Sequence<Place> {
+        places[place(of: first)...].lazy.prefix { $0.first <= last }
     }
 
     /// Entries after the base that are lost or damaged.

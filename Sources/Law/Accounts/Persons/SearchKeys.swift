@@ -88,6 +88,16 @@ extension StatedIdentity {
     /// Keys under which the index has the subject.
     package var searchKeys: [PersonTie] { datedKeys + wordKeys + (hasBirth ? [] : undatedKeys) + repeatedSoundKeys }
 
+    /// Keys by which an office finds a surname alone.
+    var surnameKeys: [PersonTie] { surnames.map { PersonTie(high: Self.surnameKey << 32, low: UInt64($0.key)) } }
+
+    /// Keys of single facts. An office indexes each document alone, and a correction may state only one fact.
+    var correctionKeys: [PersonTie] {
+        (sounds.map(UInt64.init) + births.map { UInt64($0.day) << 16 }).map {
+            PersonTie(high: Self.correctionKey << 32, low: $0)
+        }
+    }
+
     package var hasBirth: Bool { !births.isEmpty }
 
     private func pairs(in domain: UInt64) -> [PersonTie] {
@@ -116,6 +126,8 @@ extension StatedIdentity {
     private static let undatedKey: UInt64 = 7
     private static let repeatedKey: UInt64 = 8
     private static let undatedRepeatedKey: UInt64 = 9
+    private static let surnameKey: UInt64 = 10
+    private static let correctionKey: UInt64 = 11
 
     private static func key(_ sound: UInt16, on day: UInt32) -> PersonTie {
         PersonTie(high: datedKey << 32 | UInt64(day), low: UInt64(sound))

@@ -23,6 +23,8 @@ package struct SoughtPerson: Sendable {
     private(set) var isVague = false
     private var parts: [Part] = []
 
+    var hasInitial: Bool { nameInitial != nil || fatherInitial != nil }
+
     /// Points of a fact that agrees.
     static let agreeing = 5
     /// Points of a paper. A paper finds alone, so its bearer is shown beside namesakes without it.
@@ -72,7 +74,7 @@ package struct SoughtPerson: Sendable {
         let numbers = SearchKeySet(said.numberKeys)
         let words = said.wordCount
         guard said.hasBirth || hasYear else {
-            let hasOnlyInitial = words == 1 && (nameInitial != nil || fatherInitial != nil)
+            let hasOnlyInitial = words == 1 && hasInitial
             return [numbers, hasOnlyInitial ? SearchKeySet(said.keysBesideAnyWord) : SearchKeySet(said.wordKeys)]
         }
         let near = hasYear || words > 1 ? said.datedKeys(on: nearBirths.sorted()) : []
@@ -110,7 +112,19 @@ package struct SoughtPerson: Sendable {
     package func points(for said: StatedIdentity) -> Int {
         let initials = initials(said.names, said.fathers)
         var points = initials.count { $0 == .near } - initials.count { $0 == .different }
-        for part in parts {
+        points += wordPoints(for: said).reduce(0, +)
+        if self.said.papers.contains(where: said.papers.contains) { points += Self.ofPaper }
+        guard !said.births.isEmpty else { return points }
+        if hasYear { return points + (birthAgreement(with: said.births) == .near ? Self.agreeing : -3) }
+        guard let birth = self.said.births.first else { return points }
+        if said.births.contains(birth) { return points + Self.agreeing }
+        let isNear = said.births.contains { $0.year == birth.year || nearBirths.contains($0.day) }
+        return points + (isNear ? 1 : -3)
+    }
+
+    /// Returns the points of each word of the question; 0 if the card lacks that part of the name.
+    func wordPoints(for said: StatedIdentity) -> [Int] {
+        parts.map { part in
             let own = part.place == .surname ? said.surnames : part.place == .name ? said.names : said.fathers
             let names = said.surnames + said.names + said.nameParts
             let isSame =
@@ -122,25 +136,12 @@ package struct SoughtPerson: Sendable {
             func isSimilar(_ one: StatedIdentity.Word, _ word: StatedIdentity.Word) -> Bool {
                 one.sound == word.sound || one.isNearly(word)
             }
-            if isSame {
-                points += Self.agreeing
-            } else if isElsewhere {
-                points += 4
-            } else if names.contains(where: { isSimilar($0, part.word) })
-                || said.fathers.contains(where: { isSimilar($0, part.father) })
-            {
-                points += 3
-            } else if !own.isEmpty {
-                points -= 3
-            }
+            if isSame { return Self.agreeing }
+            if isElsewhere { return 4 }
+            let isNear =
+                names.contains { isSimilar($0, part.word) } || said.fathers.contains { isSimilar($0, part.father) }
+            return isNear ? 3 : own.isEmpty ? 0 : -3
         }
-        if self.said.papers.contains(where: said.papers.contains) { points += Self.ofPaper }
-        guard !said.births.isEmpty else { return points }
-        if hasYear { return points + (birthAgreement(with: said.births) == .near ? Self.agreeing : -3) }
-        guard let birth = self.said.births.first else { return points }
-        if said.births.contains(birth) { return points + Self.agreeing }
-        let isNear = said.births.contains { $0.year == birth.year || nearBirths.contains($0.day) }
-        return points + (isNear ? 1 : -3)
     }
 
     /// True if a found person stays in the answer whatever cards follow. Others are listed while nobody fits better.

@@ -15,11 +15,15 @@ package struct Checker {
     }
 
     /// Checks one document: a JSON object of at most 256 KiB. Does not throw; the outcome lists the problems.
-    package mutating func check(_ line: [UInt8], in context: CheckContext) -> CheckOutcome {
-        line.withUnsafeBufferPointer { check($0, in: context) }
+    ///
+    /// - Parameter kind: card kind of a document that names none.
+    package mutating func check(_ line: [UInt8], as kind: String? = nil, in context: CheckContext) -> CheckOutcome {
+        line.withUnsafeBufferPointer { check($0, as: kind, in: context) }
     }
 
-    package mutating func check(_ line: UnsafeBufferPointer<UInt8>, in context: CheckContext) -> CheckOutcome {
+    package mutating func check(_ line: UnsafeBufferPointer<UInt8>, as kind: String? = nil, in context: CheckContext)
+        -> CheckOutcome
+    {
         totals?.documents += 1
         do throws(ScanProblem) {
             try tape.scan(line)
@@ -33,13 +37,17 @@ package struct Checker {
         let documentDay = day("doc_date", line) ?? context.today
         let edition = catalogue.edition(on: documentDay)
         guard let form = slice("form_code", line) else {
+            if let kind, wrapper(line) == nil, let named = adding("form_code", kind, to: line) {
+                totals?.documents -= 1
+                return check(named, in: context)
+            }
             return .refused([edition.problem(ofMissingKindBeside: wrapper(line))])
         }
         guard let position = edition.kindTable.position(of: form) else {
             return .refused([edition.problem(ofKind: String(decoding: form, as: UTF8.self))])
         }
         guard let act = act(line, edition, on: documentDay) else {
-            guard let text = slice("kind", line) else { return refuse("V009", path: "kind", edition) }
+            guard let text = slice("kind", line) else { return refuseWithoutAct(line, edition, context) }
             let seen = String(decoding: text, as: UTF8.self)
             return .refused([edition.problem(ofAct: seen, on: documentDay)])
         }
@@ -71,6 +79,36 @@ package struct Checker {
         let document = DocumentCheck(
             act: act, edition: edition, plan: plan, documentDay: documentDay, context: context)
         return conclude(document, reading, line)
+    }
+
+    /// Returns the scanned object with one more member; nil if it has a member of this name.
+    private func adding(_ name: StaticString, _ value: String, to line: UnsafeBufferPointer<UInt8>) -> [UInt8]? {
+        guard tape.member(name, of: 0, in: line) == nil, let end = line.lastIndex(of: UInt8(ascii: "}")) else {
+            return nil
+        }
+        var bytes = Array(line[..<end])
+        bytes += "\(tape.nodes[0].count > 0 ? "," : "")\"\(name)\":".utf8
+        JSONWriting.append(value, to: &bytes)
+        return bytes + line[end...]
+    }
+
+    /// Also names the problems that the document has under its likeliest act, so that one correction is enough.
+    private func refuseWithoutAct(_ line: UnsafeBufferPointer<UInt8>, _ edition: Edition, _ context: CheckContext)
+        -> CheckOutcome
+    {
+        let act: DocumentKind =
+            slice("supersedes", line) != nil ? .correction : slice("period", line) != nil ? .zero : .new
+        var missing = edition.problem("V009", path: "kind")
+        missing.remedy = Labels(
+            en: "write NEW for a new card, COR for a correction, CAN for a cancellation, or ZERO for a zero report",
+            kk: "жаңа карточка үшін NEW, түзету үшін COR, күшін жою үшін CAN, нөлдік есеп үшін ZERO деп жазыңыз",
+            ru: "укажите NEW для новой карточки, COR для исправления, CAN для аннулирования, ZERO для нулевого отчёта")
+        var other = Checker(catalogue: catalogue)
+        guard let assumed = adding("kind", act.rawValue, to: line),
+            case .refused(let problems) = other.check(assumed, in: context)
+        else { return .refused([missing]) }
+        // The added member invalidates a signature.
+        return .refused([missing] + problems.filter { $0.code != "V003" })
     }
 
     /// Returns the name of the first member that is a card or a list of cards, as in `{"documents":[…]}`.

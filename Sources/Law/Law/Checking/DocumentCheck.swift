@@ -64,8 +64,21 @@ struct DocumentCheck {
             let path = plan.kind.fields[position].path
             // A wrong value of the field has already been reported.
             if reading.found.contains(where: { $0.path == path }) { continue }
-            problems.append(edition.problem("V009", path: path))
+            problems.append(problem(ofMissing: plan.kind.fields[position], values))
         }
+    }
+
+    /// Names the empty fields that the missing value can make required.
+    private func problem(ofMissing field: Field, _ values: Values) -> Problem {
+        var problem = edition.problem("V009", path: field.path)
+        let dependent = plan.conditional.filter { $0.neededField == field.number }.map { plan.kind.fields[$0.position] }
+        let paths = dependent.filter { !values.has($0.number) }.map(\.path).joined(separator: ", ")
+        guard field.role == nil, !paths.isEmpty else { return problem }
+        problem.remedy = Labels(
+            en: "fill it in; some values also require \(paths)",
+            kk: "толтырыңыз; кейбір мәндер үшін мыналар да қажет: \(paths)",
+            ru: "заполните его; при некоторых значениях нужны также \(paths)")
+        return problem
     }
 
     /// Applies the rules that are conditions in the catalogue. A rule about a set is left out if a value in the set was

@@ -11,8 +11,8 @@ extension SearchTerm {
 }
 
 extension Edition {
-    /// Returns all terms that find a record of this kind at a territory: its values, the document id, and the
-    /// proceeding that it opens.
+    /// Returns the terms that find a record at a territory, except for its parties: its values, the document id, and
+    /// the proceeding that it opens.
     package func searchTerms(of values: Values, kind: CardKind, document: String) -> [SearchTerm] {
         let opened = proceeding(openedBy: kind.code).map { [SearchTerm(domain: SearchTerm.proceeding, text: $0.code)] }
         var terms = kind.searchTerms(of: values) + (opened ?? [])
@@ -70,10 +70,9 @@ extension CardKind {
     /// Returns the day that a document or merged record states as its own.
     package func documentDay(in values: Values) -> Day? { documentDayNumber.flatMap(values.day) }
 
-    /// Returns all terms that find the record: parties, key fields and number plates. Sorted, without repetition.
+    /// Returns the terms of key fields and number plates. Sorted, without repetition.
     package func searchTerms(of values: Values) -> [SearchTerm] {
         var terms: [SearchTerm] = []
-        for party in parties(in: values) { terms += party.repeatingTerms }
         for (path, domain, isPlate) in searchFields {
             for case .text(let text) in path.values(in: values) {
                 terms.append(SearchTerm(domain: domain, text: isPlate ? SearchTerm.compact(text) : text))
@@ -179,6 +178,13 @@ extension PartyIdentity {
         }
     }
 
+    /// Terms that must match exactly: numbers, and the names of an organisation.
+    package var exactTerms: [SearchTerm] {
+        var party = self
+        (party.name, party.previousNames, party.birthDay) = (nil, [], nil)
+        return party.searchTerms.map { SearchTerm(domain: $0.domain, text: $0.text) }
+    }
+
     /// Terms that find this party, strongest first.
     package var searchTerms: [SearchTerm] {
         let terms = repeatingTerms
@@ -189,7 +195,7 @@ extension PartyIdentity {
     }
 
     /// `searchTerms` in their order. Several names or numbers can have the same terms.
-    fileprivate var repeatingTerms: [SearchTerm] {
+    private var repeatingTerms: [SearchTerm] {
         var terms: [SearchTerm] = []
         if let iin { terms.append(SearchTerm(domain: "iin", text: iin, slot: slot)) }
         if let bin { terms.append(SearchTerm(domain: "bin", text: bin, slot: slot)) }

@@ -100,9 +100,9 @@ extension Edition {
                 en: "the card does not name its kind in form_code", kk: "карточканың түрі form_code ішінде жазылмаған",
                 ru: "карточка не называет свой вид в form_code")
             problem.remedy = Labels(
-                en: "write the code of the kind into form_code of each card; ?kind= and --kind only check it",
-                kk: "түр кодын әр карточканың form_code өрісіне жазыңыз; ?kind= мен --kind оны тек тексереді",
-                ru: "напишите код вида в form_code каждой карточки; ?kind= и --kind его только проверяют")
+                en: "write the code of the kind into form_code of each card, or give it with --kind or ?kind=",
+                kk: "түр кодын әр карточканың form_code өрісіне жазыңыз не --kind немесе ?kind= арқылы беріңіз",
+                ru: "напишите код вида в form_code каждой карточки или укажите его в --kind либо ?kind=")
             return problem
         }
         problem.message = Labels(

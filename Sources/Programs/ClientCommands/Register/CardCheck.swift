@@ -47,7 +47,7 @@ struct CardCheck {
     }
 
     private mutating func problems(of document: [UInt8], kind: String?, in context: CheckContext) -> [Problem] {
-        switch checker.check(document, in: context) {
+        switch checker.check(document, as: kind, in: context) {
         case .refused(let problems): return problems.filter { $0.severity == .error }
         case .accepted(let card):
             guard let kind, kind != card.kind.code else { return [] }

@@ -17,10 +17,13 @@ package struct RejectReasons {
     /// Maximum number of different reasons. A file of a wrong kind can break very many rules.
     private static let most = 1000
     private static let shown = 5
+    private static let missing = "V009"
+    private var documents = 0
 
     package init() {}
 
     package mutating func add(_ problems: [DocumentProblemAnswer]) {
+        if !problems.isEmpty { documents += 1 }
         for problem in problems {
             let reason = Reason(code: problem.code, field: problem.field)
             guard found[reason] != nil || found.count < Self.most else { continue }
@@ -34,14 +37,29 @@ package struct RejectReasons {
             ($0.key.rank, $1.value.count, $0.key.code, $0.key.field)
                 < ($1.key.rank, $0.value.count, $1.key.code, $1.key.field)
         }
-        var lines = ordered.prefix(Self.shown).flatMap { reason, found in
-            let field = reason.field.isEmpty ? "" : " \(reason.field)"
+        // Missing fields share lines, and are all shown.
+        var groups: [(fields: [String], count: UInt64, example: DocumentProblemAnswer)] = []
+        for (reason, found) in ordered {
+            let same = groups.firstIndex {
+                $0.example.code == Self.missing && $0.count == found.count
+                    && ($0.example.message, $0.example.remedy) == (found.example.message, found.example.remedy)
+            }
+            if let same, reason.code == Self.missing {
+                groups[same].fields.append(reason.field)
+            } else {
+                groups.append(([reason.field], found.count, found.example))
+            }
+        }
+        let limit = documents == 1 ? Self.most : Self.shown
+        let shown = groups.enumerated().filter { $0 < limit || $1.example.code == Self.missing }.map(\.element)
+        var lines = shown.flatMap { fields, count, example in
+            let names = fields == [""] ? "" : " " + fields.joined(separator: ", ")
             return [
-                "\(DisplayText.grouped(found.count)) × \(reason.code)\(field): \(found.example.message)",
-                "    → \(found.example.remedy)",
+                "\(DisplayText.grouped(count)) × \(example.code)\(names): \(example.message)",
+                "    → \(example.remedy)",
             ]
         }
-        if ordered.count > Self.shown { lines.append("… \(ordered.count - Self.shown) more reasons") }
+        if groups.count > shown.count { lines.append("… \(groups.count - shown.count) more reasons") }
         return lines.map(DisplayText.printable).joined(separator: "\n")
     }
 }

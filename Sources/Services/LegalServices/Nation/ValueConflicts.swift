@@ -54,15 +54,24 @@ struct ValueConflicts {
     /// Returns the records with conflicts that match a query by any value.
     func anchors(matching query: SubjectQuery) throws(NodeError) -> (anchors: [Int64], isPartial: Bool) {
         let search = PartySearch(query.party, year: query.year)
-        let candidates = try queries.store.conflictIndex.candidates(with: search.terms, list: list, read: content)
+        // An exact match has a key of a small set. The large ones find mistyped dates, and a word beside an initial.
+        let keys = search.names.keySets.filter { $0.least == 1 && $0.keys.count < 50 }.flatMap(\.keys)
+        let terms = search.terms.union(keys.map(Self.term))
+        let candidates = try queries.store.conflictIndex.candidates(with: terms, list: list, read: content)
         var found: [Int64] = []
         for anchor in candidates.anchors {
             guard let record = try record(at: anchor) else { continue }
             // A restriction hides everything except a wanted notice.
             let visible = affectsWanted(record.kind.code) ? record.unrestricted : record
-            if visible.possibleParties.contains(where: search.matches) { found.append(anchor) }
+            if visible.possibleParties.contains(where: { search.match($0) == .exact }) { found.append(anchor) }
         }
         return (found, candidates.isPartial)
+    }
+
+    private static func term(_ key: PersonTie) -> SearchTerm { SearchTerm(domain: "\(key.high)", text: "\(key.low)") }
+
+    private static func terms(of party: PartyIdentity) -> [SearchTerm] {
+        party.exactTerms + NameSearch.keys(of: party).map(term)
     }
 
     fileprivate func list(limit: Int) throws(NodeError) -> [Int64] {
@@ -74,7 +83,7 @@ struct ValueConflicts {
         // The edition of the record can take effect a moment after its transaction.
         guard let record = try record(at: anchor) else { return ConflictIndex.Content(terms: [], isComplete: false) }
         return ConflictIndex.Content(
-            terms: Set(record.unrestricted.possibleParties.flatMap(PartySearch.terms)),
+            terms: Set(record.unrestricted.possibleParties.flatMap(Self.terms)),
             isComplete: !record.documents.contains(where: \.isUnread))
     }
 

@@ -4,12 +4,12 @@ import Records
 import Reports
 import Roles
 
-/// Days for which the centre has the cards of each territory in a query.
+/// Days for which the counting node has the cards of each territory in a query.
 struct QueryCoverage {
     /// Territories that the query includes, also those without a node.
     let territories: [String]
     let frontiers: [CountPosition.Frontier]
-    let contacts: [AuthorNumber: CentreContact]
+    var contacts: [AuthorNumber: CentreContact] = [:]
     let edition: Edition
     let today: Day
     /// The counted kind, followed by the linked ones.
@@ -18,7 +18,7 @@ struct QueryCoverage {
     /// Day from which a territory has data: its first covered day, or the month of an earlier card.
     var starts: [String: Day]
     /// Territories of the query that have a refused log.
-    let refused: [String]
+    var refused: [String] = []
     /// Territories that lack `QueryDays.others`.
     var lackingOtherDays: Set<String> = []
     /// Agencies that owe cards of these kinds for the chosen months.

@@ -35,20 +35,10 @@ package struct QueryOperations {
     }
 
     private func list(_ call: ServiceCall) async throws(NodeError) -> QueryCardsAnswer {
-        let request: QueryRequest = try call.request()
-        guard request == request.selection else {
-            throw NodeError(
-                .invalid, "A list of cards has no groups, measure, comparison or order. Nothing was shown.",
-                remedy: "Select a row with conditions, such as --where month=2026-03.", field: "by")
-        }
+        let request = try call.querySelection()
         let (after, limit, language) = (try call.after(), try call.limit(), try call.language())
         let (plan, figure) = try selection(request, call)
-        if !call.caller.seesPersons {
-            let traits = figure.plans.flatMap { PersonTraits(in: plan.fields.edition).names(in: $0.plan) }
-            if let name = traits.first ?? (request.link == "person" ? "link" : nil) {
-                throw .revealsPerson(name, field: "where")
-            }
-        }
+        try plan.requireListable(figure.plans.map(\.plan))
         let read = try await read(plan, listing: figure.plans.map(\.plan), call)
         if let refusal = read.refusal { throw refusal }
         let all = figure.cards(read.records)
@@ -65,17 +55,12 @@ package struct QueryOperations {
             held.append(anchor)
         }
         let words = QueryWords(plan: plan, coverage: read.coverage, language: language)
-        var answer = QueryCardsAnswer()
-        answer.records = try records.lines(at: held)
-        for place in answer.records.indices where !call.caller.seesPersons { answer.records[place].caseNumber = nil }
-        if call.query["about"] == "true" {
-            let values = try cards.clearValues(of: answer.records.map { $0.number ?? $0.provisional }, for: call.caller)
-            for (place, about) in values.enumerated() { answer.records[place].about = about }
+        var answer = try read.list(of: records.lines(at: held), call) { numbers throws(NodeError) in
+            try cards.clearValues(of: numbers, for: call.caller)
         }
         (answer.total, answer.next) = (UInt64(all.count), listable.count > limit ? page.last.map { String($0) } : nil)
-        answer.title = request.indicator == nil ? words.title : figure.labels[language]
-        (answer.missing, answer.notes) = (words.missing, words.notes)
-        answer.gaps = words.gaps(hasUnread: read.hasUnread) + (held.count < page.count ? [words.transferred] : [])
+        if request.indicator != nil { answer.title = figure.labels[language] }
+        if held.count < page.count { answer.gaps.append(words.transferred) }
         if !rest.prefix(limit + 1).elementsEqual(listable) { answer.gaps.append(words.withheld) }
         return answer
     }
@@ -127,17 +112,32 @@ package struct QueryOperations {
         let term = try await acts.leaderPosition().term
         try acts.requireLostActs()
         let read = try await QueryReading.of(plan, listing: listed, records)
-        let request: QueryRequest = try call.request()
-        let terms = String(decoding: request.bytes, as: UTF8.self)
-        var caller = call.caller
-        // Auditors see the purpose of an entry, but not its terms.
-        if listed.isEmpty, !caller.purpose.isReason {
-            caller.purpose = String(decoding: terms.utf8.prefix(240), as: UTF8.self)
-        }
-        try await acts.journal(
-            listed.isEmpty ? "query.count" : "query.list", [], at: read.position.index.number,
-            terms: terms, caller)
+        let audit = try call.queryAudit()
+        try await acts.journal(audit.action, [], at: read.position.index.number, terms: audit.terms, audit.caller)
         try acts.requireLead(in: term)
         return read
+    }
+}
+
+extension ServiceCall {
+    func querySelection() throws(NodeError) -> QueryRequest {
+        let query: QueryRequest = try request()
+        guard query == query.selection else {
+            throw NodeError(
+                .invalid, "A list of cards has no groups, measure, comparison or order. Nothing was shown.",
+                remedy: "Select a row with conditions, such as --where month=2026-03.", field: "by")
+        }
+        return query
+    }
+
+    /// Returns the content of a query's audit log entry.
+    package func queryAudit() throws(NodeError) -> (action: String, terms: String, caller: Caller) {
+        let query: QueryRequest = try request()
+        let terms = String(decoding: query.bytes, as: UTF8.self)
+        guard operation == .runQuery else { return ("query.list", terms, caller) }
+        var caller = caller
+        // Auditors see the purpose of an entry, but not its terms.
+        if !caller.purpose.isReason { caller.purpose = String(decoding: terms.utf8.prefix(240), as: UTF8.self) }
+        return ("query.count", terms, caller)
     }
 }

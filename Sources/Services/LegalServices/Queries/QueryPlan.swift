@@ -33,10 +33,16 @@ struct QueryPlan {
     var fields: QueryFields { filter.fields }
     private var reachTest: FactTest { reach.map { .isOneOf(.territory, [.text($0)]) } ?? .always }
 
-    /// - Parameter caller: nil for the enclosure of a letter, which can use the fields of an analyst.
-    init(_ request: QueryRequest, in catalogue: Catalogue, senders: [String], today: Day, caller: Caller?)
+    /// - Parameters:
+    ///   - caller: nil for the enclosure of a letter, which can use the fields of an analyst.
+    ///   - office: territory of the node that counts; nil at the centre.
+    init(
+        _ request: QueryRequest, in catalogue: Catalogue, senders: [String], today: Day, caller: Caller?,
+        office: String? = nil
+    )
         throws(NodeError)
     {
+        if request.local { try Self.check(request, at: office) }
         try Self.check(request)
         var filters: [QueryFilter] = []
         for kind in [request.kind] + request.with + request.without {
@@ -46,8 +52,14 @@ struct QueryPlan {
             filters.append(QueryFilter(fields, senders: senders))
         }
         try Self.bind(request.where, to: &filters)
-        (self.request, filter, reach) = (request, filters[0], try caller?.territory(asking: nil))
+        (self.request, filter, reach) = (request, filters[0], try caller?.territory(asking: office))
         for code in filter.required(in: QueryField.territory.name) { _ = try caller?.territory(asking: code) }
+        let name = QueryField.territory.name
+        if let office,
+            !filters[0].admits(office, in: name) || filters[0].required(in: name).contains(where: { $0 != office })
+        {
+            throw .needsCentre(name)
+        }
         date = try filter.fields.field(request.date ?? QueryField.accounted.name, for: "date") {
             $0.isDate && FactBucket(rawValue: $0.name) == nil
         }
@@ -77,6 +89,15 @@ struct QueryPlan {
             || Self.settlement(in: request, fields) != nil
     }
 
+    /// Refuses a list whose conditions would describe the persons on its cards to a role that sees none.
+    func requireListable(_ listed: [CountPlan]) throws(NodeError) {
+        guard !fields.seesPersons else { return }
+        let traits = listed.flatMap { PersonTraits(in: fields.edition).names(in: $0) }
+        if let name = traits.first ?? (request.link == "person" ? "link" : nil) {
+            throw .revealsPerson(name, field: "where")
+        }
+    }
+
     func count(of kind: String, _ test: FactTest) -> CountPlan {
         CountPlan(kind: kind, test: .all([reachTest, test]), accounted: nil, joins: [], measure: .rows, groups: [])
     }
@@ -88,6 +109,15 @@ struct QueryPlan {
     /// Returns true if the conditions on the place of the event admit a region.
     func includes(region code: String) -> Bool {
         filter.admits(code, in: fields.kind.field(role: .region)?.path ?? "") && filter.settled?.contains(code) != false
+    }
+
+    private static func check(_ request: QueryRequest, at office: String?) throws(NodeError) {
+        guard office != nil else {
+            throw NodeError(
+                .wrongRole, "Only a territory's node counts local cards. Nothing was counted.",
+                remedy: "At the centre, select a territory with a condition instead.", field: "local")
+        }
+        if let member = request.nationalMember { throw .needsCentre(member) }
     }
 
     private static func check(_ request: QueryRequest) throws(NodeError) {
@@ -209,6 +239,13 @@ struct QueryPlan {
 }
 
 extension NodeError {
+    fileprivate static func needsCentre(_ member: String) -> NodeError {
+        NodeError(
+            .invalid,
+            "\(member) needs the centre, which alone has all territories, persons and links. Nothing was counted.",
+            remedy: "Remove it, or run the query without local when the centre is reachable.", field: member)
+    }
+
     static func needs(_ member: String, _ other: String) -> NodeError {
         NodeError(.invalid, "Here \(member) also requires \(other). Nothing was counted.", field: member)
     }

@@ -9,14 +9,14 @@ import Reports
 import Storage
 import StoreBase
 
-/// Counts or records of a query from one snapshot of the centre, with their coverage.
+/// Counts or records of a query from one snapshot of the centre or from a territory, with their coverage.
 struct QueryReading {
     let plan: QueryPlan
     let position: CountPosition
     /// Anchors of each listed plan.
     let records: [[Int64]]
     private(set) var coverage: QueryCoverage
-    let hasUnread: Bool
+    var hasUnread = false
     /// Reason why the cards show the request to be invalid.
     let refusal: NodeError?
     private var counts: [QueryCounts] = []
@@ -33,34 +33,42 @@ struct QueryReading {
     private init(_ plan: QueryPlan, listing listed: [CountPlan], _ centre: RecordQueries) async throws(NodeError) {
         let store = centre.store
         let refused = try centre.acts.refusedTerritories().filter(plan.includes(territory:))
-        let counted = listed.isEmpty ? plan.plans.map(QueryCounts.plans) : []
-        let found = try NodeError.translated(
-            store.query(counting: counted.flatMap(\.self) + plan.probes.map(\.plan), listing: listed))
-        (self.plan, position, records) = (plan, found.position, found.records)
-        var rest = found.rows[...]
-        for plans in counted {
+        let counted = listed.isEmpty ? plan.plans.flatMap(QueryCounts.plans) : []
+        let found = try NodeError.translated(store.query(counting: counted + plan.probes.map(\.plan), listing: listed))
+        try self.init(plan, rows: found.rows, records: found.records, at: found.position, store)
+        hasUnread = try NodeError.translated(store.unread.count()) > 0
+        (coverage.contacts, coverage.refused) = (centre.acts.contacts, refused)
+        if centre.law.current.senders.list.contains(where: { !$0.duties.isEmpty }) { try findSilentSenders(store) }
+        try countTerritories(store)
+    }
+
+    /// - Parameter rows: answers to `QueryCounts.plans` of each period unless records are listed, then to the probes.
+    init(
+        _ plan: QueryPlan, rows: [[CountRow]], records: [[Int64]], at position: CountPosition, _ store: some PlanCounter
+    )
+        throws(NodeError)
+    {
+        (self.plan, self.position, self.records) = (plan, position, records)
+        var rest = rows[...]
+        for plans in records.isEmpty ? plan.plans.map(QueryCounts.plans) : [] {
             counts.append(QueryCounts(Array(rest.prefix(plans.count)), plan.articles))
             rest.removeFirst(plans.count)
         }
         refusal = zip(plan.probes, rest).first { $0.needsCards != ($1.first?.value ?? 0 > 0) }?.0.error
-        hasUnread = try NodeError.translated(store.unread.count()) > 0
         let kinds = [plan.fields.kind.code] + plan.links.map(\.kind.code)
         let first = plan.days.covered.map { $0.firstDay ?? Day(.min) }.min()
-        let stated = try KindCoverage(of: Set(kinds), since: first, at: found.position, store)
+        let stated = try KindCoverage(of: Set(kinds), since: first, at: position, store)
         let (starts, edition) = (stated[kinds[0]].firstDays, plan.fields.edition)
         let territories = Set(edition.regions.map(\.code) + starts.keys).filter(plan.includes(territory:)).sorted()
         let ofRegion = territories.filter(plan.includes(region:))
         coverage = QueryCoverage(
-            territories: ofRegion.isEmpty ? territories : ofRegion, frontiers: found.position.frontiers,
-            contacts: centre.acts.contacts, edition: edition, today: SystemClock.today, kinds: kinds, stated: stated,
-            starts: starts, refused: refused)
+            territories: ofRegion.isEmpty ? territories : ofRegion, frontiers: position.frontiers, edition: edition,
+            today: SystemClock.today, kinds: kinds, stated: stated, starts: starts)
         if starts.contains(where: { $0.value > first ?? .last && stated[kinds[0]].isInferred($0.key) }) {
             try inferStarts(store)
         }
         let lacking = plan.days.others.flatMap(coverage.uncovered)
         coverage.lackingOtherDays = Set(lacking)
-        if centre.law.current.senders.list.contains(where: { !$0.duties.isEmpty }) { try findSilentSenders(store) }
-        try countTerritories(store)
     }
 
     private mutating func findSilentSenders(_ store: CentreStore) throws(NodeError) {
@@ -79,17 +87,17 @@ struct QueryReading {
         coverage.silent = Array(included)
     }
 
-    private mutating func inferStarts(_ store: CentreStore) throws(NodeError) {
+    private mutating func inferStarts(_ store: some PlanCounter) throws(NodeError) {
         var months = plan.count(of: plan.fields.kind.code, .always)
         months.groups = [.territory, .buckets(of: plan.days.column, .month)]
-        for row in try NodeError.translated(store.count(months)) {
+        for row in try store.rows(of: [months])[0] {
             guard case .text(let code) = row.groups[0], case .integer(let day) = row.groups[1] else { continue }
             coverage.starts[code] = min(coverage.starts[code] ?? .last, Day(Int32(clamping: day)))
         }
     }
 
     /// Rates, changes and charts must know which territories have cards despite a gap.
-    private mutating func countTerritories(_ store: CentreStore) throws(NodeError) {
+    mutating func countTerritories(_ store: some PlanCounter) throws(NodeError) {
         let time = plan.groups.filter { $0.column == plan.days.column }
         guard !counts.isEmpty, plan.request.rate || counts.count > 1 || !time.isEmpty else { return }
         let hasGaps = plan.days.covered.contains { days in
@@ -104,9 +112,28 @@ struct QueryReading {
                 kind: $0.kind, test: $0.test, accounted: nil, joins: $0.joins, measure: .rows,
                 groups: [.territory] + time.map(\.group))
         }
-        for (period, rows) in try NodeError.translated(store.count(plans)).answers.enumerated() {
+        for (period, rows) in try store.rows(of: plans).enumerated() {
             counts[period].addTerritories(rows)
         }
+    }
+
+    /// Returns a page of a list with its title and remarks.
+    ///
+    /// - Parameter about: returns the values that describe records, by their numbers.
+    func list(
+        of lines: [RecordListAnswer.Line], _ call: ServiceCall, about: ([String]) throws(NodeError) -> [JSONValue]
+    ) throws(NodeError) -> QueryCardsAnswer {
+        let words = QueryWords(plan: plan, coverage: coverage, language: try call.language())
+        var answer = QueryCardsAnswer()
+        answer.records = lines
+        for place in lines.indices where !call.caller.seesPersons { answer.records[place].caseNumber = nil }
+        if call.query["about"] == "true" {
+            let values = try about(lines.map { $0.number ?? $0.provisional })
+            for (place, about) in values.enumerated() { answer.records[place].about = about }
+        }
+        (answer.title, answer.missing, answer.notes) = (words.title, words.missing, words.notes)
+        (answer.gaps, answer.local) = (words.gaps(hasUnread: hasUnread), plan.request.local)
+        return answer
     }
 
     func answer(in language: Language) throws(NodeError) -> QueryAnswer {
@@ -115,7 +142,7 @@ struct QueryReading {
         let rows = try table.rows()
         let words = QueryWords(plan: plan, coverage: coverage, language: language)
         var answer = QueryAnswer()
-        answer.total = table.total()
+        (answer.total, answer.local) = (table.total(), plan.request.local)
         answer.rows = rows.prefix(Int(clamping: plan.request.top ?? .max)).map { row in
             var row = row
             row.labels = zip(plan.groups, row.codes).map { $0.label(of: $1, in: plan.fields.edition, language) }

@@ -40,7 +40,7 @@ struct QueryWords {
     }
 
     func gaps(omitted: Int = 0, hasUnread: Bool) -> [String] {
-        var gaps: [String] = []
+        var gaps = request.local ? [local] : []
         if omitted > 0 {
             gaps.append(text("Further rows not shown", "Көрсетілмеген жолдар", "Не показано строк") + ": \(omitted).")
         }
@@ -146,6 +146,14 @@ struct QueryWords {
                 "Cancelled cards are never included.", "Күші жойылған карточкалар кірмейді.",
                 "Аннулированные карточки не включаются.")
         ]
+    }
+
+    private var local: String {
+        let office = plan.reach ?? ""
+        return text(
+            "Local and provisional: the cards of \(office) as this node has them. This is no national figure.",
+            "Жергілікті, алдын ала нәтиже: осы тораптағы \(office) карточкалары. Бұл ұлттық көрсеткіш емес.",
+            "Местный предварительный результат: карточки \(office) на этом узле. Это не национальный показатель.")
     }
 
     var withheld: String {

@@ -11,7 +11,9 @@ struct KindCoverage {
     private var byKind: [String: StatedCoverage] = [:]
 
     /// - Parameter first: first day that will be asked about; nil for all.
-    init(of kinds: Set<String>, since first: Day?, at position: CountPosition, _ store: CentreStore) throws(NodeError) {
+    init(of kinds: Set<String>, since first: Day?, at position: CountPosition, _ store: some PlanCounter)
+        throws(NodeError)
+    {
         anyKind = StatedCoverage(at: position)
         let loads = position.closedLoads.filter { $0.completeFrom != nil && $0.until > first ?? Day(.min) }
         guard !loads.isEmpty else { return }
@@ -23,7 +25,7 @@ struct KindCoverage {
                     accounted: Day(.min)...until.adding(days: -1), joins: [], measure: .rows, groups: [.sender])
             }
         }
-        let answers = try NodeError.translated(store.count(plans)).answers
+        let answers = try store.rows(of: plans)
         for kind in kinds {
             let senders = Set(zip(plans, answers).filter { $0.0.kind == kind }.flatMap { $0.1.map { $0.groups[0] } })
             var own = position

@@ -1,3 +1,4 @@
+import Accounts
 import Admin
 import CentreState
 import Contract
@@ -9,10 +10,11 @@ struct CardSearch {
     let party: PartySearch
     private var plate: SearchTerm?
     private var caseNumber: String?
-    /// Index terms of which each matching record has one.
+    /// Index terms of the numbers.
     private(set) var terms: Set<SearchTerm>
 
-    init(_ request: RecordSearchRequest, _ catalogue: Catalogue) throws(NodeError) {
+    init(_ typed: RecordSearchRequest, _ catalogue: Catalogue) throws(NodeError) {
+        let request = typed.splittingBirth
         var sought = PartyIdentity(slot: 0, isEntity: false)
         if let iin = request.iin { sought.iin = try SubjectQuery.number(iin, isOfEntity: false, field: "iin") }
         if let bin = request.bin { sought.bin = try SubjectQuery.number(bin, isOfEntity: true, field: "bin") }
@@ -21,11 +23,14 @@ struct CardSearch {
         sought.name = .init(
             surname: request.surname ?? "", name: request.name ?? "", patronymic: request.patronymic ?? "")
         sought.documentNumbers = request.document.map { [$0] } ?? []
+        // The name of an organisation can end in a year.
+        if request != typed { sought.entityNames = [typed.surname ?? ""] }
         party = PartySearch(sought, year: year)
         (plate, caseNumber, terms) = (request.plate.map(SearchTerm.plate), request.caseNumber, party.terms)
         if let plate { terms.insert(plate) }
         terms.formUnion(RecordFilter(limit: 1, first: FirstDocument(caseNumber: caseNumber)).terms(in: catalogue) ?? [])
-        guard !terms.isEmpty, !terms.contains(where: \.text.isEmpty) else {
+        let hasName = !party.names.keySets.isEmpty
+        guard !terms.isEmpty || hasName, !terms.contains(where: \.text.isEmpty) else {
             throw NodeError(
                 .invalid, "This office's cards were not searched, because that needs a surname or a whole number.",
                 field: "surname")

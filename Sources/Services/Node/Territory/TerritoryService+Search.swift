@@ -1,3 +1,4 @@
+import Accounts
 import Contract
 import Law
 import LegalServices
@@ -15,19 +16,44 @@ extension TerritoryService {
     func search(_ call: ServiceCall) async throws(NodeError) -> RecordListAnswer {
         if !call.caller.reach.includesShard(of: node.seat.territory) { try call.caller.requireNation() }
         let search = try CardSearch(call.request(), catalogue)
+        let found = try NodeError.translated(candidates(for: search))
+        noteUnindexed()
+        var (list, distant) = try await page(of: found.openings, search, least: .approximate, call)
+        let isPartial = list.isPartial || found.isCut || node.lacksRecords || node.index.lacks > 0
+        if list.records.isEmpty { (list, distant) = try await page(of: distant, search, least: .distant, call) }
+        list.isPartial = list.isPartial || isPartial
+        try await auditSearch(finding: list.records, call.caller)
+        let values = try clearValues(of: list.records.map(\.provisional), for: call.caller)
+        for (place, about) in values.enumerated() { list.records[place].about = about }
+        return list
+    }
+
+    private func candidates(for search: CardSearch) throws(StorageError) -> (openings: Set<LogAddress>, isCut: Bool) {
+        var sets = [(search.terms.map { files.blind.token($0.domain, $0.text) }, 1)]
+        sets += search.party.names.keySets.map { ($0.keys.map(files.blind.token), $0.least) }
+        var (openings, isCut): (Set<LogAddress>, Bool) = ([], false)
+        for (tokens, least) in sets {
+            let found = try node.index.values(of: tokens)
+            let cut = found.count { $0.count >= IndexLimits.values }
+            isCut = isCut || cut >= least
+            for (value, keys) in Dictionary(grouping: found.joined(), by: \.self) where keys.count + cut >= least {
+                openings.insert(try node.store.opening(of: LogAddress(packed: Int64(clamping: value))))
+            }
+        }
+        return (openings, isCut)
+    }
+
+    /// Returns the next matching records, and the openings of those that match only distantly.
+    private func page(of openings: Set<LogAddress>, _ search: CardSearch, least: NameSearch.Match, _ call: ServiceCall)
+        async throws(NodeError) -> (RecordListAnswer, Set<LogAddress>)
+    {
         let (after, limit) = (try call.after(), min(try call.limit(), Limits.listLines))
         let day = FirstDocument(day: try call.day("day"))
         let isShowable = try await node.showable()
-        let found = try NodeError.translated(
-            node.index.values(of: search.terms.map { files.blind.token($0.domain, $0.text) }))
-        let openings = try Set(found.joined()).map { value throws(NodeError) in
-            try NodeError.translated(node.store.opening(of: LogAddress(packed: Int64(clamping: value))))
-        }
         var list = RecordListAnswer(records: [], next: nil)
-        list.isPartial = node.lacksRecords || node.index.lacks > 0 || found.contains { $0.count >= IndexLimits.values }
-        noteUnindexed()
+        var distant: Set<LogAddress> = []
         var last = after
-        for opening in Set(openings).sorted(by: >) where after == 0 || opening.packed < after {
+        for opening in openings.sorted(by: >) where after == 0 || opening.packed < after {
             await Task.yield()
             let linked =
                 try skippingDamage(in: opening) { () throws(NodeError) in try self.records(linkedTo: opening) } ?? []
@@ -36,13 +62,16 @@ extension TerritoryService {
             var lines: [RecordListAnswer.Line] = []
             for record in records {
                 if record.documents.contains(where: \.isUnread) { list.isPartial = true }
-                let party = record.possibleParties.first(where: search.party.matches)
+                let best = record.possibleParties.map { ($0, search.party.match($0)) }.max { $0.1 < $1.1 }
+                if best?.1 == .distant { distant.insert(opening) }
+                let party = best.flatMap { $1 >= least ? $0 : nil }
                 let documents = record.listed(catalogue)
                 var line = line(of: record)
                 guard party != nil || search.matchesNumber(of: record, documents), day.admits(documents),
                     line.kind == call.kind ?? line.kind, line.territory == call.query["territory"] ?? line.territory
                 else { continue }
                 line.party = party?.summary
+                line.isApproximate = party != nil && best?.1 != .exact
                 lines.append(line)
                 guard party != nil else { continue }
                 let later = try followUps(of: record, among: linked).filter { isShowable($0.documents[0].at) }
@@ -60,10 +89,7 @@ extension TerritoryService {
             list.records += lines
             last = opening.packed
         }
-        try await auditSearch(finding: list.records, call.caller)
-        let values = try clearValues(of: list.records.map(\.provisional), for: call.caller)
-        for (place, about) in values.enumerated() { list.records[place].about = about }
-        return list
+        return (list, distant)
     }
 
     /// Returns the cards that refer to a record and name no person, such as the end of a wanted notice.
@@ -96,7 +122,7 @@ extension TerritoryService {
         return found.values.sorted { $0.documents[0].stamp < $1.documents[0].stamp }
     }
 
-    private func line(of record: ReadRecord) -> RecordListAnswer.Line {
+    func line(of record: ReadRecord) -> RecordListAnswer.Line {
         let number = record.provisional(of: record.documents[0])
         var line = RecordListAnswer.Line(
             number: record.confirmed.map { ConfirmedNumber($0).text }, provisional: number, kind: record.kind.code,

@@ -100,6 +100,7 @@ extension TerritoryService {
         OfficerSuspension(node: node, desk: signIns).add(to: &handlers)
         backups.add(to: &handlers)
         addBundles(to: &handlers)
+        addQueries(to: &handlers)
         handlers[.showTerritory] = { _ throws(NodeError) in .value(try await self.ownTerritory()) }
         handlers[.searchRecords] = { call throws(NodeError) in .value(try await self.search(call)) }
         handlers[.listUnsent] = { call throws(NodeError) in .value(try await self.unsent(call)) }

@@ -15,6 +15,7 @@ extension QueryRequest {
         (period, date, compare, sort) = (given["period"], given["date"], given["compare"], given["sort"])
         (indicator, cut, link, share) = (given["indicator"], given["cut"], given["link"], given["share"] != nil)
         (persons, rate, ascending) = (given["measure"] == "persons", given["rate"] != nil, given["ascending"] != nil)
+        local = given["local"] ?? "false" != "false"
         if !persons { sum = given["measure"] }
         guard let text = given["top"] else { return }
         top = UInt64(text)
@@ -37,7 +38,7 @@ extension QueryRequest {
     func address(ofCardsBehind figure: Amount?, _ visit: Visit) -> String? {
         guard figure?.unscaled ?? 0 != 0, visit.may(.listQueryCards) else { return nil }
         var query = ["kind": kind]
-        query["link"] = link
+        (query["link"], query["local"]) = (link, local ? "true" : nil)
         (query["period"], query["date"], query["indicator"], query["cut"]) = (period, date, indicator, cut)
         for (place, condition) in zip(1..., self.where.compactMap { QueryCondition($0) }) {
             (query["field\(place)"], query["value\(place)"]) = (condition.field, condition.value)

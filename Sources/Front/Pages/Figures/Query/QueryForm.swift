@@ -83,7 +83,15 @@ struct QueryForm {
             select(
                 "date", text("By date", "Қай күн бойынша", "По дате"), choices(dates),
                 usual: visit(QueryField.accounted.labels)),
+            visit.visitor.place == nil ? .empty : source,
         ])
+    }
+
+    private var source: HTML {
+        let local = text("This office, provisional", "Осы орган, алдын ала", "Этот орган, предварительно")
+        return select(
+            "local", text("Source", "Дереккөз", "Источник"), [("true", local)],
+            usual: visit(CommonWords.centre).capitalizedFirst)
     }
 
     private var conditions: [HTML] {

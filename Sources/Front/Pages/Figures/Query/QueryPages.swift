@@ -22,7 +22,13 @@ struct QueryPage: Page {
             }
         } catch {
             guard error.status != 401 else { throw error }
-            result = "<div class=\"notice bad\" role=\"alert\">\(Refusal(error, visit).reason)</div>"
+            let address = visit.link(ClerkWords.path(path, visit.query.merging(["local": "true"]) { $1 }))
+            let offer: HTML = "<p><a href=\"\(address)#result\">\(visit(Self.countLocally))</a></p>"
+            let canBeLocal =
+                (502...504).contains(error.status) && visit.visitor.place != nil && !request.local
+                && request.nationalMember == nil
+            result =
+                "<div class=\"notice bad\" role=\"alert\">\(Refusal(error, visit).reason)\(offer, if: canBeLocal)</div>"
             status = error.status
         }
         let title = visit(Self.title)
@@ -31,6 +37,9 @@ struct QueryPage: Page {
             title: title, "\(ClerkWords(visit).head(title))<div class=\"wide\">\(content)</div>", status: status)
     }
 
+    private static let countLocally = Labels(
+        en: "Count this office's own cards", kk: "Осы органның өз карточкаларын санау",
+        ru: "Посчитать карточки этого органа")
     private static let title = Labels(en: "Query", kk: "Сұрау құрастыру", ru: "Конструктор запросов")
 }
 

@@ -21,7 +21,7 @@ struct QueryView {
             en: "To enclose this result in the answer to a request, copy this query into the decision:",
             kk: "Осы нәтижені сұрау салуға жауапқа қоса беру үшін мына мәтінді шешімге көшіріңіз:",
             ru: "Чтобы приложить этот результат к ответу на запрос, скопируйте этот текст в решение:")
-        return visit.may(.answerProceeding)
+        return visit.may(.answerProceeding) && !request.local
             ? "<p class=\"note\">\(visit(words)) <code>\(request.arguments)</code></p>" : .empty
     }
 

@@ -1,0 +1,52 @@
+package import Records
+import Roles
+package import Storage
+package import StoreBase
+
+/// Reads the documents of one kind from the territory's logs, in short transactions.
+package struct KindScan {
+    private let store: TerritoryStore
+    private let kind: String
+    /// Packed addresses that are left to read, ascending.
+    private var ranges: ArraySlice<Range<Int64>>
+
+    /// - Parameter terms: each wanted opening has one of these; nil for all openings.
+    package init(of kind: String, withAnyOf terms: [RecordTerm]?, in store: TerritoryStore) throws(StorageError) {
+        (self.store, self.kind) = (store, kind)
+        let logs = store.ownLogs.map { LogAddress(author: $0, index: 0).packed }.map { $0..<$0 + 1 << 40 - 1 }
+        var wanted = RangeSet(logs)
+        if let terms, store.hasTermIndex {
+            let words: [Int64] = try store.file.read { connection in
+                try (terms + [.pending, .corrupt]).flatMap { term -> [Int64] in
+                    try connection.rows("SELECT word FROM entry_term WHERE term = ?", term.number) { $0.integer(0) }
+                }
+            }
+            wanted.formIntersection(RangeSet(words.sorted().map { $0 << 6..<($0 + 1) << 6 }))
+        }
+        ranges = ArraySlice(wanted.ranges)
+    }
+
+    /// Returns the next candidates; nil at the end. An entry is linked if its record has other entries.
+    package mutating func next() throws(StorageError) -> [(at: LogAddress, bytes: [UInt8], isLinked: Bool)]? {
+        guard let range = ranges.popFirst() else { return nil }
+        let limit = 256
+        let found = try store.candidates(
+            ofKind: kind, in: LogAddress(packed: range.lowerBound).author,
+            after: LogAddress(packed: range.lowerBound - 1), isNewestFirst: false, limit: limit
+        ).filter { range.contains($0.packed) }
+        if found.count == limit { ranges.insert(found[limit - 1].packed + 1..<range.upperBound, at: ranges.startIndex) }
+        let select = """
+            SELECT bytes, EXISTS(SELECT 1 FROM amendments WHERE record = ?1)
+                OR EXISTS(SELECT 1 FROM amendments WHERE at = ?1) FROM entries WHERE at = ?1
+            """
+        return try store.file.read { connection in
+            try found.compactMap { at in try connection.row(select, at.packed) { (at, $0.bytes(0), $0.integer(1) != 0) }
+            }
+        }
+    }
+}
+
+extension TerritoryStore {
+    /// Logs of all present and former nodes of the territory, the oldest first.
+    package var ownLogs: [AuthorNumber] { (formers.map(\.author) + [seat.author]).sorted() }
+}

@@ -1,0 +1,14 @@
+import CentreState
+import NodeBase
+import Reports
+
+/// Source of counts: the centre's columns, or a scan of a territory's shard.
+protocol PlanCounter {
+    func rows(of plans: [CountPlan]) throws(NodeError) -> [[CountRow]]
+}
+
+extension CentreStore: PlanCounter {
+    func rows(of plans: [CountPlan]) throws(NodeError) -> [[CountRow]] {
+        try NodeError.translated(count(plans)).answers
+    }
+}

@@ -1,0 +1,111 @@
+import CentreState
+import Contract
+import Law
+import LegalServices
+import NodeBase
+import Records
+import Replication
+import Roles
+import Storage
+import StoreBase
+import TerritoryShard
+
+/// Local queries, which scan the shard.
+extension TerritoryService: OfficeCards {
+    func addQueries(to handlers: inout Handlers) {
+        handlers[.runQuery] = { call throws(NodeError) in
+            var answer = try self.query(call).count()
+            answer.gaps += try self.gaps(in: call.language())
+            try await self.audit(call)
+            return .value(answer)
+        }
+        handlers[.listQueryCards] = { call throws(NodeError) in
+            var answer = try await self.query(call).list()
+            answer.gaps += try self.gaps(in: call.language())
+            try await self.audit(call)
+            return .value(answer)
+        }
+    }
+
+    private func query(_ call: ServiceCall) throws(NodeError) -> LocalQuery {
+        let first = try NodeError.translated(node.store.entry(LogAddress(author: node.store.ownLogs[0], index: 1)))
+        let began = first.flatMap { try? decode($0.bytes, at: $0.at) }?.stamp.milliseconds
+        let position = CountPosition(
+            territory: node.seat.territory, author: node.seat.author, began: began ?? now(), now: now(),
+            law.current.senders)
+        return try LocalQuery(call, of: self, at: position, law.current)
+    }
+
+    private func gaps(in language: Language) -> [String] {
+        if node.lacksRecords { return [LocalWords.rebuilding[language]] }
+        return node.partner?.copies == 1 ? [LocalWords.partnerAway[language]] : []
+    }
+
+    private func audit(_ call: ServiceCall) async throws(NodeError) {
+        let (action, terms, caller) = try call.queryAudit()
+        try await ownJournal.write(action, AccessNote.writes(of: action, by: caller, terms: terms), at: 0, caller)
+    }
+
+    func scan(_ kind: CardKind, withAnyOf terms: [RecordTerm]?, visit: (OfficeCard) -> Void) throws(NodeError) -> Bool {
+        let law = law.current
+        let reader = CountedCard.Reader(of: node.seat.territory, law, blind: files.blind, opening: node.opener)
+        let needsRecord = kind.hasSealedFacts || !kind.stepFields.isEmpty
+        var scan = try NodeError.translated(KindScan(of: kind.code, withAnyOf: terms, in: node.store))
+        var isComplete = true
+        while let rows = try NodeError.translated(scan.next()) {
+            guard !Task.isCancelled, !stopping.isStopped else {
+                throw NodeError(.stopping, "Nothing was counted.", remedy: "Repeat the query.")
+            }
+            for (at, bytes, isLinked) in rows {
+                do throws(NodeError) {
+                    let entry = try decode(bytes, at: at)
+                    guard case .document(let document) = entry.body, document.act.opens, document.kind == kind.code
+                    else { continue }
+                    if isLinked || needsRecord || !law.personal.matters(of: document.record).isEmpty {
+                        let record = try read(opening: at)
+                        if record?.documents.contains(where: \.isUnread) != false { isComplete = false }
+                        if let record, let card = try card(of: record, at: at, reader) { visit(card) }
+                        continue
+                    }
+                    // Most records are one entry with plaintext facts, and need no decryption.
+                    let plain = ReadDocument(at: at, stamp: entry.stamp, isSuspect: false, entry: document, opened: [])
+                    let facts = reader.card(of: [plain], accounted: Day(milliseconds: entry.stamp.milliseconds))
+                    if let facts { visit(OfficeCard(opening: at, facts: facts)) }
+                } catch {
+                    guard error.isDamage else { throw error }
+                    isComplete = false
+                }
+            }
+        }
+        return isComplete
+    }
+
+    /// Returns nil unless the record counts at this opening. A partner or another territory can have an earlier one.
+    private func card(of record: ReadRecord, at: LogAddress, _ reader: CountedCard.Reader) throws(NodeError)
+        -> OfficeCard?
+    {
+        let documents = record.unrestricted.documents
+        let ranks = documents.filter(\.entry.act.opens).map {
+            OpeningRank(isSuspect: false, stamp: $0.stamp, at: $0.at)
+        }
+        guard let first = ranks.min(), first.at == at else { return nil }
+        let given = try lastStep(of: record).map { record.kind.values(from: $0.computedValues, of: $0.kind) }
+        let day = Day(milliseconds: first.stamp.milliseconds)
+        guard let facts = reader.card(of: documents, accounted: day, stepValues: given ?? []) else { return nil }
+        var card = OfficeCard(opening: at, facts: facts)
+        card.isWithheld = !record.restrictionsOfPersons.isEmpty
+        card.hasLostFacts =
+            (documents.count > 1 || record.kind.hasSealedFacts)
+            && law.current.personal.hasDestroyed(in: documents[0].entry.record)
+        return card
+    }
+
+    func lines(at openings: [LogAddress]) async throws(NodeError) -> [RecordListAnswer.Line] {
+        try await node.requireShowable(openings)
+        return try openings.map { at throws(NodeError) in try read(opening: at).map(line) }.compactMap(\.self)
+    }
+}
+
+extension CardKind {
+    fileprivate var hasSealedFacts: Bool { fields.contains { $0.isFact && $0.placement != .clear } }
+}
