@@ -7,11 +7,12 @@ struct NameSearchTests {
 
     @Test(
         arguments: [
-            ("Ким - - -", .exact), ("Saduakasova Janel - 1890-05-21", .exact), ("Жанель Ким - -", .exact),
+            ("Ким - - -", .exact), ("Saduakasova Janel - 1890-05-21", .exact), ("Жанель Ким - -", .compatible),
+            ("Ким Болат - -", .compatible),
             ("- Жанель Болатовна -", .exact), ("Ким Ж. Б. -", .exact), ("Ким Жан - -", .approximate),
             ("Ким Жанель - 1890-05-22", .approximate), ("Петрова Жанель - 1890-05-21", .approximate),
             ("Петрова Жанель Болатовна -", .distant), ("Ким Айгуль - -", .none), ("Ким А. - -", .none),
-            ("Ким Жанель - 1871-11-03", .none), ("Жанель - - -", .none),
+            ("Ким Жанель - 1871-11-03", .distant), ("Жанель - - -", .none),
         ] as [(String, NameSearch.Match)])
     func aCardMatchesAsCloselyAsItsFactsAgree(query: String, expected: NameSearch.Match) {
         let search = NameSearch(PartyIdentity(query))

@@ -219,7 +219,7 @@ import Testing
     @Test func allMissingFieldsAreShown() {
         var reasons = RejectReasons()
         reasons.add("abcdefg".map { DocumentProblemAnswer(code: "V009", field: "\($0)", message: "m", remedy: "r") })
-        #expect(reasons.text == "1 × V009 a, b, c, d, e, f, g: m\n    → r")
+        #expect(reasons.text == "1 × V009 a, b, c, d, e, f, g: m\n    → r\n    → esep catalogue show KIND --example")
     }
 
     @Test func reasonsAreCountedMostFrequentFirst() {

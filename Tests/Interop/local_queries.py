@@ -15,7 +15,7 @@ def random_query(dice, kind, fields, count):
     names = [one["path"] for one in facts if one["type"] != "group"] + COMMON
     names += ["articles.code", "articles.part"] * 4 if any(one["path"] == "articles" for one in facts) else []
     query = {"kind": kind, "by": sorted(set(dice.choices(names, k=dice.randrange(4)))), "where": []}
-    for name in dice.sample(names, dice.randrange(3)):
+    for name in dice.sample([one for one in names if one != "territory"], dice.randrange(3)):
         if rows := count({"kind": kind, "by": [name], "where": []}).get("rows"):
             code = dice.choice(rows)["codes"][0]
             signs = ["=", "=", "!="] + (["<", ">="] if code[:1].isdigit() else [])
@@ -46,7 +46,7 @@ def compare(dice, kind, fields, territory, office, centre):
     if path == "query/cards":
         query = {name: query[name] for name in ("kind", "where", "period", "date") if name in query}
     local, expected = office(path, query | {"local": True}), figures(national(query, path))
-    # Only the centre keeps an age that was computed again from destroyed data, and the office says so.
-    if any("The centre keeps them" in gap for gap in local.get("gaps", [])):
+    # An office says if it lacks an age from destroyed data, or the later changes of a released record.
+    if any("The centre keeps them" in gap or "released to" in gap for gap in local.get("gaps", [])):
         return query, {}, {}
     return query, figures(local), expected

@@ -215,6 +215,7 @@ import Testing
         let context = Desk.context(for: card)
         #expect(desk.codes(card, in: context) == ["V009 " + path])
         #expect(desk.codes(card.setting(path, .text("2026-06-03")), in: context) == ["V006 " + path])
+        #expect(desk.codes(card.setting(path, .text("2027-06-03")), in: context) == ["V005 " + path])
         #expect(desk.codes(card.setting(path, .text("2026-12-25")), in: context) == [])
     }
 
@@ -244,6 +245,8 @@ import Testing
         let card = try (paths + ["victim_minor"]).reduce(desk.example("CR-1")) { $0.setting($1, nil) }
         let problems: [Problem] = if case .refused(let found) = desk.check(card) { found } else { [] }
         #expect(problems.map(\.path) == paths && problems.contains { $0.remedy.en.contains("victim_minor") })
+        let nobody = desk.codes(try desk.example("WN-1").setting("person", nil))
+        #expect(Set(nobody).isSuperset(of: ["V104 person.iin", "V105 person.surname", "V113 person.sex"]))
     }
 
     @Test func aDocumentOfAnEarlierRegisterIsNeverLate() throws {

@@ -101,6 +101,8 @@ package struct RecordListAnswer: PlainAnswer, DescribedValue {
         @OptionalMember package var party: String? = nil
         /// In a search: true if the name or birth date differs from the query.
         @OptionalMember package var isApproximate: Bool = false
+        /// At a territory: true if it no longer receives changes of the record, so `state` can be outdated.
+        @OptionalMember package var isReleased: Bool = false
         /// In a search: provisional number of the matching record to which this one refers.
         @OptionalMember package var refersTo: String? = nil
         /// In a search: true if the record has conflicting values.
@@ -110,7 +112,7 @@ package struct RecordListAnswer: PlainAnswer, DescribedValue {
 
         private enum CodingKeys: String, CodingKey {
             case number, provisional, kind, territory, state, at, sender, document, caseNumber = "case_no", about
-            case party, isApproximate, refersTo, hasConflicts, act
+            case party, isApproximate, isReleased, refersTo, hasConflicts, act
         }
 
         package init(

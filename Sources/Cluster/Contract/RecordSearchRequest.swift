@@ -71,12 +71,13 @@ package enum LocalWords {
         en: "No document is waiting to be sent.", kk: "Жіберуді күтіп тұрған құжат жоқ.",
         ru: "Документов, ожидающих отправки, нет.")
 
-    /// Returns why a search lists a record, and whether the record has a conflict.
+    /// Returns why a search lists a record, and the marks that any list gives it.
     package static func match(of line: RecordListAnswer.Line, in language: Language) -> String {
         let parts = [
             line.party, line.isApproximate ? approximate[language] : nil,
             line.refersTo.map { "\(refersTo[language]): \($0)" },
             line.hasConflicts ? ConflictMark.label[language] : nil,
+            line.act == nil ? nil : act(of: line)[language], line.isReleased ? released[language] : nil,
         ]
         return parts.compactMap(\.self).joined(separator: " · ")
     }
@@ -90,6 +91,9 @@ package enum LocalWords {
         }
     }
 
+    private static let released = Labels(
+        en: "released to another office, may be outdated", kk: "басқа органға берілген, ескіруі мүмкін",
+        ru: "передана другому органу, могла устареть")
     private static let approximate = Labels(
         en: "not an exact match", kk: "дәл сәйкес емес", ru: "неточное совпадение")
     private static let refersTo = Labels(en: "refers to", kk: "сілтеме", ru: "ссылается на")

@@ -35,6 +35,21 @@ extension TerritoryStore {
         }
     }
 
+    /// Returns the openings of the records whose later entries this territory no longer receives.
+    package func released() throws(StorageError) -> Set<LogAddress> {
+        let notices: [(HoldingNotice?, Int64?)] = try file.read { connection in
+            try connection.rows("SELECT code, text FROM notices ORDER BY id") {
+                (HoldingNotice(rawValue: $0.text(0)), Int64($0.text(1)))
+            }
+        }
+        var found: Set<LogAddress> = []
+        for case (let change?, let anchor?) in notices {
+            let record = try opening(of: LogAddress(packed: anchor))
+            if change == .released { found.insert(record) } else { found.remove(record) }
+        }
+        return found
+    }
+
     private func held(_ condition: String, _ bind: (Statement) -> Void) throws(StorageError) -> [KnownTransfer] {
         try file.read { connection in
             let select = try connection.statement(

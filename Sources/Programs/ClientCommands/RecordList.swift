@@ -85,9 +85,10 @@ struct RecordList: Command {
             .text(LocalTime.registered), .text("number"), .text("provisional"), .text("state"), .text("sender"),
             .text("document"), .text("case"))
         for record in records {
+            let marks = LocalWords.match(of: record, in: language)
             table.add(
                 record.at.map(LocalTime.text) ?? "", record.number ?? "–", record.provisional,
-                language.word(record.state) + (record.act == nil ? "" : ", " + LocalWords.act(of: record)[language]),
+                language.word(record.state) + (marks.isEmpty ? "" : ", " + marks),
                 record.sender ?? "", record.document ?? "", record.caseNumber ?? "")
         }
         return table.text

@@ -32,6 +32,10 @@ def test_corrections_cancellations_zero_reports_and_transfers_count_as_at_the_ce
         assert {row["codes"][0]: row["value"] for row in rows}.get("LOCAL-39") == expected
     listed = at_office(country, "record", "list", "--sender", "LOCAL-39")
     assert listed.count("zero report") == listed.count("cancelled") == 1, listed
+    for holder, is_released in ("KZ-75", True), ("KZ-39", False):
+        country.run("record", "transfer", corrected, "--to", holder, "--release", *ACT)
+        wait_until("the notice", lambda wanted=is_released: ("released" in at_office(country, *query)) == wanted)
+        assert at_office(country, "record", "list", "--sender", "LOCAL-39").count("released") == is_released
 
 
 def test_random_local_queries_equal_those_of_the_centre(country):
@@ -61,6 +65,7 @@ def test_an_office_finds_the_forms_of_a_name_that_the_centre_finds(country):
         "name": "Мохаммад Реза",
         "patronymic": "Болатұлы",
         "birth_date": "1985-07-07",
+        "birth_place": {"country": "KZ"},
     }
     card = country.card("WN-1", "double", "2026-11-02", "double", person=person | MAN | {"iin": "850707100027"})
     number, office = country.register([card | SENDER])[0]["number"], country.offices["KZ-39"]
@@ -82,9 +87,10 @@ def test_an_office_finds_the_forms_of_a_name_that_the_centre_finds(country):
         assert "850707100027" in str(national) and number in found(query), form
     for text in "Ким Реза 07.07.1985", "Ким, 1985-07-07", "Реза Ким 1985 г.р.":
         assert found({"surname": text}) == [number], text
-    assert found({"surname": "Ким Реза 23.11.1970"}) == []
+    assert found({"surname": "Тлеуберген 23.11.1970"}) == []
+    assert "not an exact match" in at_office(country, "record", "search", "--surname", "Ким Реза 1970", *WHY)
     at_office(country, "record", "correct", number, "--set", "person.name=Жанибек", "--reason", "ERR")
-    assert found({"name": "Жанибек", "birth": "1985-07-07"}) == [number]
+    assert found({"name": "Жанибек", "birth": "1985-07-07"}) == found({"surname": "Ким Реза"}) == [number]
 
 
 def test_an_offline_office_counts_its_own_cards_and_never_answers_for_the_nation(country):

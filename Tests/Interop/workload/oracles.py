@@ -231,10 +231,8 @@ def check_queries(state, kind):
 
 
 def check_local_queries(state):
-    """An office learns nothing more about a record that it has released."""
     network, dice = state.network, state.inputs.dice
-    released = [step["record"] for step in state.steps if step["do"] == "transfer" and step["body"]["release"]]
-    kinds = {one["kind"] for one in state.national.values()} - {state.national.get(n, {}).get("kind") for n in released}
+    kinds = {one["kind"] for one in state.national.values()}
 
     def asking(node):
         return lambda path, request: node.call(path, request, **WHY, **({} if path == "query" else {"limit": 10_000}))[

@@ -69,13 +69,30 @@ struct RecordSharing: CentreDuty {
             try sendHistory(of: anchor, entries, to: transfer.to)
             try shareCardsNaming(anchor)
         }
+        let after = try holders(anchor, entries).territories
+        for former in before.territories.sorted() where !after.contains(former) {
+            try send(.released, anchor, to: former)
+        }
         return .recorded(at: at, index: index)
+    }
+
+    private func send(_ change: HoldingNotice, _ anchor: Int64, to territory: String) throws {
+        guard apply.level >= .seventh, apply.hasDownlink(territory) else { return }
+        let notice = Notice(code: change.rawValue, text: String(anchor))
+        try apply.downlinks.send(DownlinkItem.notice(notice).encoded(), to: territory)
     }
 
     private func add(_ territory: String, to anchor: Int64, dot: LogAddress) throws {
         let insert = try connection.statement("INSERT OR IGNORE INTO holding(record, at, territory) VALUES(?, ?, ?)")
         try insert.run(anchor, dot.packed, territory)
         try apply.placing.received(anchor, in: territory)
+        // An entry, or a row of `holding`, tells whose hold was released.
+        let wasReleased = try connection.holds(
+            """
+            SELECT 1 FROM released LEFT JOIN holding USING(record, at) LEFT JOIN author ON number = released.at >> 40
+            WHERE released.record = ? AND coalesce(holding.territory, author.territory) = ?
+            """, anchor, territory)
+        if wasReleased { try send(.regained, anchor, to: territory) }
     }
 
     private func release(_ dot: LogAddress, of anchor: Int64) throws {

@@ -3,7 +3,8 @@ extension Operation {
     package static let runQuery = Operation(
         "runQuery",
         .post(
-            "/v1/query", .centre, "Count cards by their facts. Audited.", traits: [.isLong],
+            "/v1/query", .centre, "Count cards by their facts. With local, a territory counts its own. Audited.",
+            traits: [.isLong],
             query: [
                 labelLanguage, .optional("basis", "A legal basis, for the audit log."),
                 .optional("purpose", "A purpose, for the audit log."),

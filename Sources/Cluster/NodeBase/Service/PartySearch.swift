@@ -5,18 +5,22 @@ import Records
 /// Search for a person or organisation in single cards. A number or the name is enough, because a card can lack either.
 package struct PartySearch: Sendable {
     package let names: NameSearch
+    private let hasFirstName: Bool
     /// Index terms of the numbers, and of an organisation's name.
     package let terms: Set<SearchTerm>
 
     /// - Parameter year: year of birth, if the query has no date.
     package init(_ party: PartyIdentity, year: Int? = nil) {
+        hasFirstName = party.name?.name.isEmpty == false
         var party = party
         if let name = party.name, name.name.isEmpty { party.entityNames.append(name.surname) }
         (names, terms) = (NameSearch(party, year: year), Set(party.exactTerms))
     }
 
     package func match(_ party: PartyIdentity) -> NameSearch.Match {
-        terms.isDisjoint(with: party.exactTerms) ? names.match(party) : .exact
+        guard !terms.isDisjoint(with: party.exactTerms) else { return names.match(party) }
+        // The number can be on a card with another name.
+        return hasFirstName ? max(.compatible, names.match(party)) : .exact
     }
 }
 

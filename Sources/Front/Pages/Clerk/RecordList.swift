@@ -102,7 +102,8 @@ struct RecordList: Page {
 
     static func row(_ line: RecordListAnswer.Line, _ words: ClerkWords, _ cards: ListedCards? = nil) -> HTML {
         var about = (cards ?? ListedCards(words.visit)).words(about: .init(line), without: .caseNumber)
-        if line.act != nil { about = "\(words.visit(LocalWords.act(of: line)))" }
+        let marks = LocalWords.match(of: line, in: words.visit.language)
+        if !marks.isEmpty { about = "<b>\(marks)</b> \(about)" }
         let confirmed: HTML = line.number.map { "<br><span class=\"hint\">\($0)</span>" } ?? .empty
         let name: HTML = "<th scope=\"row\">\(words.link(toRecord: line.provisional))\(confirmed)</th>"
         let kind: HTML =

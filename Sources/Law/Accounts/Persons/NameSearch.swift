@@ -7,6 +7,8 @@ package struct NameSearch: Sendable {
         /// Two facts agree and another differs. Such a card is listed only if no other card matches.
         case distant
         case approximate
+        /// Nothing differs, but the card lacks a fact, or has a word in another part of the name.
+        case compatible
         case exact
     }
 
@@ -30,7 +32,9 @@ package struct NameSearch: Sendable {
             readings.append((name, sought))
             keySets.append((said.surnameKeys + said.correctionKeys, 1))
             guard hasTwoFacts else { continue }
-            let sets = sought.keys
+            // As at the centre, two words find a person with another birth date.
+            let sets = sought.keys + (said.wordCount == 2 ? [SearchKeySet(said.wordKeys)] : [])
+            listedKeys.formUnion(said.wordKeys)
             keySets += sets.map { ($0.keys, $0.least) }
             for set in sets where set.isListed && set.least == 1 { listedKeys.formUnion(set.keys) }
         }
@@ -45,6 +49,7 @@ package struct NameSearch: Sendable {
         return [
             name, .init(surname: words[0], name: words[1], patronymic: hasThree ? words[2] : name.patronymic),
             .init(surname: words[words.count - 1], name: words[0], patronymic: hasThree ? words[1] : name.patronymic),
+            .init(surname: words[0], name: words.dropFirst().joined(separator: " "), patronymic: name.patronymic),
         ]
     }
 
@@ -76,7 +81,9 @@ package struct NameSearch: Sendable {
         if hasSurname || points.count(where: { $0 > 0 }) + (isBirth ? 1 : 0) >= 2, isBirth || birth == .missing,
             !hasOtherInitial
         {
-            if points.allSatisfy({ $0 == 0 || $0 > 3 }) { return .exact }
+            let hasAll = isBirth || !sought.said.hasBirth && !sought.hasYear
+            if hasAll, points.allSatisfy({ $0 == SoughtPerson.agreeing }) { return .exact }
+            if points.allSatisfy({ $0 == 0 || $0 > 3 }) { return .compatible }
             if points.count(where: { $0 < 0 }) <= (isShortened && hasSurname ? 1 : 0) { return .approximate }
         }
         if sought.fit(said) > .none || said.datedKeys.contains(where: sought.said.datedKeys.contains) {

@@ -20,7 +20,14 @@ struct DocumentCheck {
         missing(stated, reading, conditions, &problems)
         catalogued(touched, reading, conditions, &problems)
         builtInRules(touched, canonical: canonical, isLegacy: reading.reader.isLegacy, &problems)
-        if reading.reader.isLegacy, act == .new { problems = acceptingGaps(problems, in: values) }
+        if reading.reader.isLegacy, act == .new { return (values, acceptingGaps(problems, in: values)) }
+        // A card that lacks the kind of identity is refused anyway. It also learns what a known person needs.
+        for one in plan.persons
+        where problems.contains(where: { $0.code == "V009" && $0.path == one.prefix + "identity_kind" }) {
+            var needs: [Problem] = []
+            person(one, values.adding([FieldValue(field: one.identity, value: .text("EST"))]), &needs)
+            problems += needs.filter { need in !problems.contains { $0.path == need.path } }
+        }
         return (values, problems)
     }
 
@@ -72,8 +79,10 @@ struct DocumentCheck {
     private func problem(ofMissing field: Field, _ values: Values) -> Problem {
         var problem = edition.problem("V009", path: field.path)
         let dependent = plan.conditional.filter { $0.neededField == field.number }.map { plan.kind.fields[$0.position] }
-        let paths = dependent.filter { !values.has($0.number) }.map(\.path).joined(separator: ", ")
-        guard field.role == nil, !paths.isEmpty else { return problem }
+        let rules = plan.kind.rules.filter { $0.neededField == field.number && $0.severity(.ofIntake) == .error }
+        let empty = (dependent + rules.compactMap { plan.kind.field(path: $0.path) }).filter { !values.has($0.number) }
+        let paths = Set(empty.map(\.path)).subtracting([field.path]).sorted().joined(separator: ", ")
+        guard field.role == nil, field.type != .day, field.type != .time, !paths.isEmpty else { return problem }
         problem.remedy = Labels(
             en: "fill it in; some values also require \(paths)",
             kk: "толтырыңыз; кейбір мәндер үшін мыналар да қажет: \(paths)",

@@ -145,8 +145,12 @@ extension DocumentCheck {
         let start = [.new, .zero].contains(act) ? edition.termStart(of: plan.kind, values: values, zeroOf: duty) : nil
         if edition.isLate(plan.kind, since: start?.day ?? documentDay, received: context.today) {
             problems.append(edition.problem(Edition.lateCode, path: start.map { path($0.field) } ?? "doc_date"))
-        } else if let start, start.field == plan.kind.documentDayNumber {
-            undatedAct(values, &problems)
+        } else if let start, act == .new, plan.kind.termStarts.last == plan.kind.documentDayNumber {
+            if start.field == plan.kind.termStarts.first, start.day > documentDay {
+                problems.append(edition.problem("V005", path: path(start.field)))
+            } else if start.field == plan.kind.documentDayNumber || start.day > documentDay {
+                undatedAct(values, &problems)
+            }
         }
     }
 

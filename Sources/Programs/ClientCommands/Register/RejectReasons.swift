@@ -60,6 +60,9 @@ package struct RejectReasons {
             ]
         }
         if groups.count > shown.count { lines.append("… \(groups.count - shown.count) more reasons") }
+        if documents == 1, shown.contains(where: { $0.fields.count > 1 }) {
+            lines.append("    → esep catalogue show KIND --example")
+        }
         return lines.map(DisplayText.printable).joined(separator: "\n")
     }
 }

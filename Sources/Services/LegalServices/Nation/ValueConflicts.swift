@@ -54,7 +54,7 @@ struct ValueConflicts {
     /// Returns the records with conflicts that match a query by any value.
     func anchors(matching query: SubjectQuery) throws(NodeError) -> (anchors: [Int64], isPartial: Bool) {
         let search = PartySearch(query.party, year: query.year)
-        // An exact match has a key of a small set. The large ones find mistyped dates, and a word beside an initial.
+        // A compatible card has a key of a small set. The large ones find mistyped dates, and a word beside an initial.
         let keys = search.names.keySets.filter { $0.least == 1 && $0.keys.count < 50 }.flatMap(\.keys)
         let terms = search.terms.union(keys.map(Self.term))
         let candidates = try queries.store.conflictIndex.candidates(with: terms, list: list, read: content)
@@ -63,7 +63,7 @@ struct ValueConflicts {
             guard let record = try record(at: anchor) else { continue }
             // A restriction hides everything except a wanted notice.
             let visible = affectsWanted(record.kind.code) ? record.unrestricted : record
-            if visible.possibleParties.contains(where: { search.match($0) == .exact }) { found.append(anchor) }
+            if visible.possibleParties.contains(where: { search.match($0) >= .compatible }) { found.append(anchor) }
         }
         return (found, candidates.isPartial)
     }

@@ -24,6 +24,8 @@ package struct OfficeCard {
     package var isWithheld = false
     /// True if facts can rest on destroyed data. Only the centre has kept those facts.
     package var hasLostFacts = false
+    /// True if only other territories receive its corrections.
+    package var isReleased = false
 
     package init(opening: LogAddress, facts: CountedCard) { (self.opening, self.facts) = (opening, facts) }
 }
@@ -99,7 +101,7 @@ package struct LocalQuery {
         let (reading, gaps) = try read(counting: []) { card in
             guard card.facts.passes(plan.plans[0].test) else { return }
             total += 1
-            guard card.opening.packed > after, page.count <= limit else { return }
+            guard card.opening.packed > after, !card.isReleased, page.count <= limit else { return }
             if card.isWithheld { hasWithheld = true } else { page.append(card.opening) }
         }
         if let refusal = reading.refusal { throw refusal }
@@ -119,9 +121,10 @@ package struct LocalQuery {
         -> (QueryReading, gaps: [Labels])
     {
         let probes = plan.probes.map(\.plan)
-        var hasLostFacts = false
+        var (hasLostFacts, hasReleased) = (false, false)
         let found = try chosen.run(counted + probes) { card in
             hasLostFacts = hasLostFacts || card.hasLostFacts
+            hasReleased = hasReleased || card.isReleased
             visit(card)
         }
         var rows = found.rows
@@ -130,7 +133,11 @@ package struct LocalQuery {
         if isUnproven, chosen.terms != nil { rows.replaceSubrange(counted.count..., with: try whole.rows(of: probes)) }
         var reading = try QueryReading(plan, rows: rows, records: counted.isEmpty ? [[]] : [], at: position, whole)
         try reading.countTerritories(chosen)
-        return (reading, (found.isComplete ? [] : [Self.unread]) + (hasLostFacts && usesDerivedFact ? [Self.lost] : []))
+        let gaps = [
+            (!found.isComplete, Self.unread), (hasLostFacts && usesDerivedFact, Self.lost),
+            (hasReleased, Self.released),
+        ]
+        return (reading, gaps.filter(\.0).map(\.1))
     }
 
     private var usesDerivedFact: Bool {
@@ -147,6 +154,10 @@ package struct LocalQuery {
         en: "INCOMPLETE: this node cannot read some cards. Run `esep node verify`.",
         kk: "ТОЛЫҚ ЕМЕС: бұл торап кейбір карточкаларды оқи алмайды. `esep node verify` орындаңыз.",
         ru: "НЕПОЛНО: узел не может прочитать часть карточек. Выполните `esep node verify`.")
+    private static let released = Labels(
+        en: "Cards released to another office count without their later changes, and are not listed.",
+        kk: "Басқа органға берілген карточкалар кейінгі өзгерістерінсіз саналады және тізімде жоқ.",
+        ru: "Карточки, переданные другому органу, посчитаны без последующих изменений и в список не входят.")
     private static let lost = Labels(
         en: "Values such as age can be missing or outdated where personal data were destroyed. The centre keeps them.",
         kk: "Дербес деректер жойылған жерде жас сияқты мәндер болмауы не ескіруі мүмкін. Олар орталықта сақталған.",

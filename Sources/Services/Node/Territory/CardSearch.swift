@@ -37,6 +37,22 @@ struct CardSearch {
         }
     }
 
+    /// Returns the party that matches best. As at the centre, a name that a correction has replaced also finds a card.
+    func bestParty(of record: ReadRecord) -> (PartyIdentity, NameSearch.Match)? {
+        let present = record.possibleParties
+        let best = present.map { ($0, party.match($0)) }.max { $0.1 < $1.1 }
+        guard best?.1 ?? NameSearch.Match.none < .approximate else { return best }
+        for version in record.versions.prefix(min(record.documents.count - 1, Self.versionsMost)) {
+            for former in version.possibleParties where party.names.match(former) >= .approximate {
+                if let now = present.first(where: { $0.slot == former.slot }) { return (now, .approximate) }
+            }
+        }
+        return best
+    }
+
+    /// Each version needs a merge of its own.
+    private static let versionsMost = 100
+
     /// True if the record has the plate or the case number. The index also has corrected and restricted values.
     func matchesNumber(of record: ReadRecord, _ documents: [FirstDocument]) -> Bool {
         if caseNumber != nil, FirstDocument(caseNumber: caseNumber).admits(documents) { return true }

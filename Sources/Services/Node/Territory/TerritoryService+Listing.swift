@@ -21,7 +21,8 @@ extension TerritoryService {
         let candidates = try NodeError.translated(indexed(filter))
         if candidates != nil { noteUnindexed() }
         if let territory = filter.territory, territory != node.seat.territory {
-            return try held(filter, from: territory, among: candidates)
+            let page = try held(filter, from: territory, among: candidates)
+            return RecordListAnswer(records: try markingReleased(page.records), next: page.next)
         }
         // Logs of this node, from the oldest seat to the present one, and those of the territory's other nodes.
         let formers = node.store.formers
@@ -44,7 +45,8 @@ extension TerritoryService {
 
     private func list(_ lines: [RecordPage.Line], next: String?) async throws(NodeError) -> RecordListAnswer {
         let isShowable = try await node.showable()
-        return RecordListAnswer(records: lines.filter { isShowable($0.at) }.map(\.shown), next: next)
+        return RecordListAnswer(
+            records: try markingReleased(lines.filter { isShowable($0.at) }.map(\.shown)), next: next)
     }
 
     func unsent(_ call: ServiceCall) async throws(NodeError) -> RecordListAnswer {

@@ -94,6 +94,16 @@ extension TerritoryService {
         }
     }
 
+    func markingReleased(_ lines: [RecordListAnswer.Line]) throws(NodeError) -> [RecordListAnswer.Line] {
+        let released = try NodeError.translated(node.store.released())
+        var lines = lines
+        for place in lines.indices where !released.isEmpty {
+            guard let entry = try address(of: lines[place].provisional) else { continue }
+            lines[place].isReleased = released.contains(try NodeError.translated(node.store.opening(of: entry)))
+        }
+        return lines
+    }
+
     func awaitCopies(ofRepeats numbers: [String]) async throws(NodeError) {
         let isShowable = try await node.showable()
         guard !isShowable(LogAddress(author: node.seat.author, index: 1 << 40 - 1)) else { return }

@@ -21,7 +21,8 @@ extension TerritoryService {
         var (list, distant) = try await page(of: found.openings, search, least: .approximate, call)
         let isPartial = list.isPartial || found.isCut || node.lacksRecords || node.index.lacks > 0
         if list.records.isEmpty { (list, distant) = try await page(of: distant, search, least: .distant, call) }
-        list.isPartial = list.isPartial || isPartial
+        list.isPartial = list.isPartial || isPartial || node.partner?.copies == 1
+        list.records = try markingReleased(list.records)
         try await auditSearch(finding: list.records, call.caller)
         let values = try clearValues(of: list.records.map(\.provisional), for: call.caller)
         for (place, about) in values.enumerated() { list.records[place].about = about }
@@ -62,7 +63,7 @@ extension TerritoryService {
             var lines: [RecordListAnswer.Line] = []
             for record in records {
                 if record.documents.contains(where: \.isUnread) { list.isPartial = true }
-                let best = record.possibleParties.map { ($0, search.party.match($0)) }.max { $0.1 < $1.1 }
+                let best = search.bestParty(of: record)
                 if best?.1 == .distant { distant.insert(opening) }
                 let party = best.flatMap { $1 >= least ? $0 : nil }
                 let documents = record.listed(catalogue)
