@@ -101,23 +101,6 @@ package struct Drafter {
         }
     }
 
-    /// Line of a stream. The document is nil if its check has failed.
-    typealias Line = (document: CheckedDocument?, reading: Reading)
-
-    mutating func draft(_ slice: Range<Int>, of lines: DocumentLines, kind: String?, sender: String?, now: UInt64)
-        -> [Line]
-    {
-        lines.lines[slice].map { range in
-            let result = lines.bytes[range].withUnsafeBufferPointer {
-                check($0, kind: kind, sender: sender, receivedMilliseconds: now)
-            }
-            switch result {
-            case .success(let document): return (document, draft(document))
-            case .failure(let refusal): return (nil, .drafted(.refused(refusal.problems)))
-            }
-        }
-    }
-
     /// Refusal of a document with all its problems.
     package struct Refusal: Error {
         package var problems: [Problem]

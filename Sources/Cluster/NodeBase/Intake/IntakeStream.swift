@@ -1,6 +1,5 @@
 import Accounts
 import Contract
-import Foundation
 package import Law
 package import Records
 package import Roles
@@ -107,10 +106,6 @@ extension DraftStore {
 package actor IntakeStream: Intake {
     /// Maximum number of groups without an outcome. This and the size of one `send` limit the memory of an upload.
     static let groupsInFlight = 4
-    private static let cores =
-        Int(ProcessInfo.processInfo.environment["SLICES"] ?? "") ?? ProcessInfo.processInfo.activeProcessorCount
-    /// A shorter slice takes less time than starting its task.
-    private static let sliceLinesLeast = 4
 
     private let store: any DraftStore
     private let kind: String?
@@ -119,8 +114,6 @@ package actor IntakeStream: Intake {
     private let role: String?
     private let clock: @Sendable () -> UInt64
     private(set) var drafter: Drafter
-    /// Copies of `drafter` for concurrent slices. Each has its own buffers and cached keys.
-    private var sliceDrafters: [Drafter] = []
     private let counting: IntakeCounting
     private var counted = BatchTotals()
     private var groups: [Group] = []
@@ -168,20 +161,31 @@ package actor IntakeStream: Intake {
         // An upload can last for hours, and the law can change during it.
         let renewed = store.renewed(drafter)
         if renewed.generation != drafter.generation {
-            (drafter, sliceDrafters) = (renewed, [])
+            drafter = renewed
             drafter.count(counting != .none)
         }
         defer { counted += drafter.takeTotals() }
         if counting == .only { return try await check(lines) }
         recentCards = recentCards.suffix(groups.count) + [[:]]
         var batch = IntakeBatch()
-        let now = clock()
-        for (index, (checked, reading)) in await draftSlices(of: lines, now: now).enumerated() {
-            switch reading {
+        for (index, range) in lines.lines.enumerated() {
+            let now = clock()
+            let result = lines.bytes.withUnsafeBufferPointer { bytes in
+                drafter.check(
+                    UnsafeBufferPointer(rebasing: bytes[range]), kind: kind, sender: sender, receivedMilliseconds: now)
+            }
+            let checked: CheckedDocument
+            switch result {
+            case .success(let document): checked = document
+            case .failure(let refusal):
+                batch.add(.refused(refusal.problems))
+                continue
+            }
+            switch drafter.draft(checked) {
             case .drafted(let drafted):
                 // The corrections before it can change the records to which it refers.
                 if drafted.isReferring, batch.corrects { try await push(&batch, of: lines, before: index) }
-                if let checked, case .draft(let draft, let referring, _) = drafted {
+                if case .draft(let draft, let referring, _) = drafted {
                     if let referring, try contradictsRecentCard(referring.document) {
                         try await push(&batch, of: lines, before: index)
                         try await settle()
@@ -209,30 +213,6 @@ package actor IntakeStream: Intake {
             }
         }
         try await push(&batch, of: lines, before: lines.lines.count)
-    }
-
-    /// Checks and seals lines on all cores. Neither step reads the store, so the results do not depend on the order.
-    private func draftSlices(of lines: DocumentLines, now: UInt64) async -> [Drafter.Line] {
-        let total = lines.lines.count
-        let count = min(Self.cores, total / Self.sliceLinesLeast)
-        guard count > 1 else { return drafter.draft(0..<total, of: lines, kind: kind, sender: sender, now: now) }
-        var slices = [[Drafter.Line]](repeating: [], count: count)
-        await withTaskGroup(of: (Int, [Drafter.Line], Drafter).self) { [kind, sender] group in
-            for place in 0..<count {
-                let own = sliceDrafters.popLast() ?? drafter
-                group.addTask {
-                    var own = own
-                    let range = total * place / count..<total * (place + 1) / count
-                    return (place, own.draft(range, of: lines, kind: kind, sender: sender, now: now), own)
-                }
-            }
-            for await var slice in group {
-                slices[slice.0] = slice.1
-                counted += slice.2.takeTotals()
-                sliceDrafters.append(slice.2)
-            }
-        }
-        return slices.flatMap(\.self)
     }
 
     /// Drafts an amendment. It refers to the values that its author saw, which can be in documents of this upload. So
