@@ -7,8 +7,9 @@ import Testing
         for kind in desk.catalogue.newest.kinds {
             let example = try desk.example(kind.code)
             let codes = desk.codes(example).filter { !$0.hasPrefix("V103") }
-            // The example of an inspection is written six days after its act.
-            #expect(codes == (kind.code == "IN-1" ? ["V006 act_date"] : []), "\(kind.code)")
+            // The example of an inspection is written six days after its act. That of FC-1 is also valid below level 7.
+            let expected = ["IN-1": ["V006 act_date"], "FC-1": ["V009 source_received"]]
+            #expect(codes == expected[kind.code, default: []], "\(kind.code)")
             guard case .accepted = desk.check(example) else {
                 Issue.record("\(kind.code) is refused")
                 continue
