@@ -81,7 +81,7 @@ struct TerritoryIndexingTests {
         var left: [EntryIndex] = []
         let read = try entriesRead(atAStartIn: scratch, by: seat) { left.append($0) }
         #expect(read == 3, "the index is new")
-        #expect(left.first == 3, "three entries, and one position of the downlink")
+        #expect(left.first == 3, "three entries; the downlink has brought none")
         let later = try StoreBench(scratch, seat: seat)
         turn.taken = [.entry(entry(LogAddress(author: AuthorNumber(9), index: 4)), nonceSalt: 0, keys: [])]
         state.downlink = 2
