@@ -12,8 +12,8 @@ struct HandlerTests {
         // The HTTP server answers these two, because no handler may see the session of a caller.
         let all = Set(Contract.Operation.all).subtracting([.signIn, .signOut])
         let own = try #require(territory.node)
-        // With `held=true`, a territory lists the findings that it has received.
-        let local = all.filter { !$0.row.isNational || $0 == .listFindings }
+        // With `held=true`, a territory lists the findings that it has received. With `local`, it runs a query.
+        let local = all.filter { !$0.row.isNational }.union([.listFindings, .runQuery, .listQueryCards])
         for (node, declared) in [(centre.node, all), (own, local)] {
             let handled = node.handlers.operations
             #expect(declared.subtracting(handled).map(\.id) == [], "operations without a handler")
