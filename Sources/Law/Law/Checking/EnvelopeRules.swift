@@ -10,6 +10,12 @@ extension DocumentCheck {
         if canonical != nil { documentID(values, &problems) }
         clearTexts(values, &problems)
         if canonical != nil { receivedInTerm(values, &problems) }
+        // V005: a future date of the act would make any card punctual.
+        if plan.kind.termStarts.last == plan.kind.documentDayNumber, let field = plan.kind.termStarts.dropLast().first,
+            let day = values.day(field), day > context.latest
+        {
+            problems.append(edition.problem("V005", path: path(field)))
+        }
         jurisdiction(values, &problems)
         accountTypes(values, &problems)
         attachments(values, &problems)
@@ -146,11 +152,8 @@ extension DocumentCheck {
         if edition.isLate(plan.kind, since: start?.day ?? documentDay, received: context.today) {
             problems.append(edition.problem(Edition.lateCode, path: start.map { path($0.field) } ?? "doc_date"))
         } else if let start, act == .new, plan.kind.termStarts.last == plan.kind.documentDayNumber {
-            if start.field == plan.kind.termStarts.first, start.day > documentDay {
-                problems.append(edition.problem("V005", path: path(start.field)))
-            } else if start.field == plan.kind.documentDayNumber || start.day > documentDay {
-                undatedAct(values, &problems)
-            }
+            let isVoid = start.field != plan.kind.termStarts.first && start.day > context.latest
+            if start.field == plan.kind.documentDayNumber || isVoid { undatedAct(values, &problems) }
         }
     }
 
