@@ -88,8 +88,11 @@ def local_count(office: Office, count: int) -> None:
 
     for place, factor in zip(places, (10, 1), strict=True):
         load(place, factor * count, 2)
-    shifted = subprocess.check_output(["faketime", "-m", "--exclude-monotonic", "-f", "+40d", "env"], text=True)
-    os.environ.update(re.findall(r"^(LD_PRELOAD|FAKETIME|\w*DONT_FAKE_MONOTONIC)=(.*)", shifted, re.MULTILINE))
+    # Programs with the shifted clock use the memory of this process, which ends when its input closes.
+    names = ("LD_PRELOAD", "FAKETIME", "FAKETIME_DONT_FAKE_MONOTONIC", "FAKETIME_SHARED")
+    script = f"TEST_CLOCK='+40 days'; source ops/lib.sh; with_test_clock sh -c 'printenv {' '.join(names)}; cat'"
+    clock = subprocess.Popen(["bash", "-c", script], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+    os.environ.update(zip(names, map(str.strip, clock.stdout or []), strict=False))
     for place in places:
         office.nodes[place].stop()
         office.nodes[place].start()
