@@ -85,10 +85,11 @@ def test_an_office_finds_the_forms_of_a_name_that_the_centre_finds(country):
         query = {key: text for key, text in zip(("surname", "name", "patronymic", "birth"), form.split("|")) if text}
         national = country.centre.local("persons/find", query | {"basis": "order", "purpose": "test"})
         assert "850707100027" in str(national) and number in found(query), form
-    for text in "Ким Реза 07.07.1985", "Ким, 1985-07-07", "Реза Ким 1985 г.р.":
+    for text in "Ким Реза 07.07.1985", "Ким, 1985-07-07", "Реза Ким 1985 г.р.", "1985 г. р., Ким Реза":
         assert found({"surname": text}) == [number], text
     assert found({"surname": "Тлеуберген 23.11.1970"}) == []
-    assert "not an exact match" in at_office(country, "record", "search", "--surname", "Ким Реза 1970", *WHY)
+    for text in "Ким Реза 1970", "1970 Ким Реза", "Тлеуберген 07.07.1985 Олег":
+        assert "not an exact match" in at_office(country, "record", "search", "--surname", text, *WHY), text
     at_office(country, "record", "correct", number, "--set", "person.name=Жанибек", "--reason", "ERR")
     assert found({"name": "Жанибек", "birth": "1985-07-07"}) == found({"surname": "Ким Реза"}) == [number]
 
