@@ -51,6 +51,8 @@ class Office:
                 time.sleep(0.002)
                 if node.local("status")["log"]["backlog"] == 0:
                     break
+            else:
+                sys.exit("a card was not confirmed")
         return (processor_seconds(node) - start) * 1000 / count
 
     def stream(self, place: int, lines: str) -> float:
