@@ -141,6 +141,19 @@ import Wire
         #expect(messages.map(\.items.count) == [count - 1, 1] && messages.last?.through == EntryIndex(count))
     }
 
+    @Test func theLastNoticeOfARecordDecidesWhetherItIsReleased() throws {
+        let scratch = try Scratch()
+        let bench = try StoreBench(scratch)
+        let records = (1...2).map { LogAddress(author: Fixture.seat.author, index: EntryIndex($0)) }
+        for change in [HoldingNotice.released, .regained, .released] {
+            var turn = TerritoryTurn()
+            turn.taken = [.notice(code: change.rawValue, text: String(records[0].packed))]
+            try bench.store.commit(turn)
+            #expect(try bench.store.isReleased(records[0]) == (change == .released))
+            #expect(try !bench.store.isReleased(records[1]))
+        }
+    }
+
     @Test func rangesRespectLimitsAndEveryDigestIsComputed() throws {
         let scratch = try Scratch()
         var bench = try StoreBench(scratch)

@@ -26,7 +26,7 @@ package struct KindScan {
         ranges = ArraySlice(wanted.ranges)
     }
 
-    /// Returns the next candidates; nil at the end. An entry is linked if its record has other entries.
+    /// Returns the next candidates; nil at the end. An entry is linked if its record has other entries or a notice.
     package mutating func next() throws(StorageError) -> [(at: LogAddress, bytes: [UInt8], isLinked: Bool)]? {
         guard let range = ranges.popFirst() else { return nil }
         let limit = 256
@@ -37,6 +37,7 @@ package struct KindScan {
         if found.count == limit { ranges.insert(found[limit - 1].packed + 1..<range.upperBound, at: ranges.startIndex) }
         let select = """
             SELECT bytes, EXISTS(SELECT 1 FROM amendments WHERE record = ?1)
+                OR EXISTS(SELECT 1 FROM notices WHERE text = CAST(?1 AS TEXT))
                 OR EXISTS(SELECT 1 FROM amendments WHERE at = ?1) FROM entries WHERE at = ?1
             """
         return try store.file.read { connection in

@@ -35,19 +35,20 @@ extension TerritoryStore {
         }
     }
 
-    /// Returns the openings of the records whose later entries this territory no longer receives.
-    package func released() throws(StorageError) -> Set<LogAddress> {
-        let notices: [(HoldingNotice?, Int64?)] = try file.read { connection in
-            try connection.rows("SELECT code, text FROM notices ORDER BY id") {
-                (HoldingNotice(rawValue: $0.text(0)), Int64($0.text(1)))
-            }
-        }
-        var found: Set<LogAddress> = []
-        for case (let change?, let anchor?) in notices {
-            let record = try opening(of: LogAddress(packed: anchor))
-            if change == .released { found.insert(record) } else { found.remove(record) }
-        }
-        return found
+    /// The index is no schema step, so an earlier release can still open the file.
+    static let noticeIndex = "CREATE INDEX IF NOT EXISTS notices_of_record ON notices(text)"
+
+    /// True if this territory no longer receives the later entries of an entry's record.
+    package func isReleased(_ entry: LogAddress) throws(StorageError) -> Bool {
+        let record = try opening(of: entry).packed
+        // The centre can know the record by a partner's opening.
+        let select = """
+            SELECT code FROM notices WHERE text IN (
+                SELECT CAST(?1 AS TEXT) UNION ALL SELECT CAST(at AS TEXT) FROM amendments WHERE record = ?1)
+            ORDER BY id
+            """
+        let codes: [String] = try file.read { try $0.rows(select, record) { $0.text(0) } }
+        return codes.compactMap { HoldingNotice(rawValue: $0) }.last == .released
     }
 
     private func held(_ condition: String, _ bind: (Statement) -> Void) throws(StorageError) -> [KnownTransfer] {

@@ -69,7 +69,9 @@ package final class TerritoryStore: Sendable {
         if !isReadOnly, try !file.read(EntryTermIndex.exists) {
             try file.turn(synced: false) { try EntryTermIndex(connection: $0).create() }
         }
-        if !isReadOnly { try file.turn(synced: false) { try $0.execute(ReceiptRows.batchIndex) } }
+        for index in [ReceiptRows.batchIndex, Self.noticeIndex] where !isReadOnly {
+            try file.turn(synced: false) { try $0.execute(index) }
+        }
         hasTermIndex = try file.read(EntryTermIndex.exists)
         toldIndex = toldMark.lastAcknowledged(by: seat.author.number)
         recovered = state

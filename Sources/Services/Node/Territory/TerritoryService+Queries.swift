@@ -51,7 +51,6 @@ extension TerritoryService: OfficeCards {
         let reader = CountedCard.Reader(of: node.seat.territory, law, blind: files.blind, opening: node.opener)
         let needsRecord = kind.hasSealedFacts || !kind.stepFields.isEmpty
         var scan = try NodeError.translated(KindScan(of: kind.code, withAnyOf: terms, in: node.store))
-        let released = try NodeError.translated(node.store.released())
         var isComplete = true
         while let rows = try NodeError.translated(scan.next()) {
             guard !Task.isCancelled, !stopping.isStopped else {
@@ -62,12 +61,10 @@ extension TerritoryService: OfficeCards {
                     let entry = try decode(bytes, at: at)
                     guard case .document(let document) = entry.body, document.act.opens, document.kind == kind.code
                     else { continue }
-                    if isLinked || needsRecord || released.contains(at)
-                        || !law.personal.matters(of: document.record).isEmpty
-                    {
+                    if isLinked || needsRecord || !law.personal.matters(of: document.record).isEmpty {
                         let record = try read(opening: at)
                         if record?.documents.contains(where: \.isUnread) != false { isComplete = false }
-                        if let record, let card = try card(of: record, at: at, reader, released) { visit(card) }
+                        if let record, let card = try card(of: record, at: at, reader) { visit(card) }
                         continue
                     }
                     // Most records are one entry with plaintext facts, and need no decryption.
@@ -84,8 +81,7 @@ extension TerritoryService: OfficeCards {
     }
 
     /// Returns nil unless the record counts at this opening. A partner or another territory can have an earlier one.
-    private func card(of record: ReadRecord, at: LogAddress, _ reader: CountedCard.Reader, _ released: Set<LogAddress>)
-        throws(NodeError)
+    private func card(of record: ReadRecord, at: LogAddress, _ reader: CountedCard.Reader) throws(NodeError)
         -> OfficeCard?
     {
         let documents = record.unrestricted.documents
@@ -98,7 +94,7 @@ extension TerritoryService: OfficeCards {
         guard let facts = reader.card(of: documents, accounted: day, stepValues: given ?? []) else { return nil }
         var card = OfficeCard(opening: at, facts: facts)
         card.isWithheld = !record.restrictionsOfPersons.isEmpty
-        card.isReleased = documents.contains { released.contains($0.at) }
+        card.isReleased = try NodeError.translated(node.store.isReleased(at))
         card.hasLostFacts =
             (documents.count > 1 || record.kind.hasSealedFacts)
             && law.current.personal.hasDestroyed(in: documents[0].entry.record)

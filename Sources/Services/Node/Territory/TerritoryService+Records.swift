@@ -95,11 +95,10 @@ extension TerritoryService {
     }
 
     func markingReleased(_ lines: [RecordListAnswer.Line]) throws(NodeError) -> [RecordListAnswer.Line] {
-        let released = try NodeError.translated(node.store.released())
         var lines = lines
-        for place in lines.indices where !released.isEmpty {
+        for place in lines.indices {
             guard let entry = try address(of: lines[place].provisional) else { continue }
-            lines[place].isReleased = released.contains(try NodeError.translated(node.store.opening(of: entry)))
+            lines[place].isReleased = try NodeError.translated(node.store.isReleased(entry))
         }
         return lines
     }
