@@ -33,6 +33,8 @@ package struct RecordAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var references: [Reference] = []
     /// Provisional numbers of the record's documents that the centre has not acknowledged. Only at a territory.
     @OptionalMember package var unsent: [String] = []
+    /// True if this territory has released the record to another office, and no longer receives its changes.
+    @OptionalMember package var isReleased: Bool = false
 
     package struct Reference: PlainAnswer {
         /// Dotted path of the field.

@@ -100,7 +100,7 @@ package enum LocalWords {
         }
     }
 
-    private static let released = Labels(
+    package static let released = Labels(
         en: "released to another office, may be outdated", kk: "басқа органға берілген, ескіруі мүмкін",
         ru: "передана другому органу, могла устареть")
     private static let approximate = Labels(

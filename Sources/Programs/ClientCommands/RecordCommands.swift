@@ -40,6 +40,7 @@ struct RecordShow: NodeCommand {
         head.add(language.word("kind"), names.kind(record.kind))
         head.add(language.word("territory"), record.territory)
         head.add(language.word("state"), language.word(record.state))
+        if record.isReleased { head.add("", LocalWords.released[language]) }
         if !record.unsent.isEmpty {
             head.add(LocalWords.unsent[language].lowercased(), record.unsent.joined(separator: ", "))
         }

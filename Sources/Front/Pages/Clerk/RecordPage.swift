@@ -102,9 +102,10 @@ struct RecordSheet {
     /// Numbers and state of the record, and acts that hide data.
     var facts: [(Labels, String)] {
         let unconfirmed = visit(Self.unconfirmed)
+        let state = words.state(record.state) + (record.isReleased ? "; " + visit(LocalWords.released) : "")
         var lines: [(Labels, String)] = [
             (Self.confirmed, record.number ?? unconfirmed), (Self.provisional, record.provisional),
-            (CommonWords.state, words.state(record.state)), (CommonWords.territory, words.territory(record.territory)),
+            (CommonWords.state, state), (CommonWords.territory, words.territory(record.territory)),
         ]
         if !record.unsent.isEmpty { lines.append((LocalWords.unsent, record.unsent.joined(separator: ", "))) }
         if let day = record.accountedOn { lines.append((Self.accounted, visit.day(day))) }

@@ -48,6 +48,7 @@ extension TerritoryService {
         var answer = shown[0].answer(rendering, after: step == nil ? nil : shown.last)
         let unsent = UnsentRows(node.store, await node.standing.state)
         answer.unsent = record.documents.filter { unsent.contains($0.at) }.map(record.provisional(of:))
+        answer.isReleased = try NodeError.translated(node.store.isReleased(record.documents[0].at))
         answer.references = try references(of: shown[0])
         answer.formerNumbers = try NodeError.translated(
             node.store.formerNumbers(of: record.documents.map(\.at)).filter { $0 != answer.number })
