@@ -38,6 +38,7 @@ EXPECTED_GROWTH = {
     "stopNode": "writes the index rows in memory, and the write-ahead log",
     "showJournal no such basis": "decrypts each entry, because an index of substrings would reveal the text",
     "closeSender (empty)": "counts all cards of a legacy register, once",
+    "listDueReports": "starts a background recount of the published reports",
     "listPunctuality": "counts the cards of the period",
     "sampleRecords": "draws from the cards of the period",
     "runReport": "counts the cards of the period",
