@@ -74,7 +74,9 @@ struct CatalogueCodes: NodeCommand {
                 }
             }
         }
-        return table.text
+        guard let last = edition.codeList(name)?.lastDay, last < today else { return table.text }
+        return "No code of the list \(name) is valid today. The last one expired after \(last.text). "
+            + "See “New Year” in the manual."
     }
 
     /// Returns attributes and the last day by their names in the edition: `liable_from 14, severity GRAVE`.

@@ -32,6 +32,7 @@ struct ChangedInputs: Equatable {
     init(from before: NationLaw, to after: NationLaw, today: Day) {
         let (former, present) = (before.catalogue, after.catalogue)
         if !former.editions.elementsEqual(present.editions, by: ===) { compare(former, present, today: today) }
+        if after.level >= .seventh { compareRates(former, present, today: today) }
         // A level also changes rules that are written in Swift.
         if before.level != after.level { addAll(of: former.editions + present.editions, since: Self.always) }
         for sender in before.senders.sendersOfEarlierRegisters + after.senders.sendersOfEarlierRegisters
@@ -64,6 +65,18 @@ struct ChangedInputs: Equatable {
             if since <= today { compareCards(former, present, since: since) }
             guard former.likeness != present.likeness else { continue }
             if since <= today { addCompared(by: [former, present]) } else { likenessDays.insert(since) }
+        }
+    }
+
+    /// Adds the cards since a yearly list expired. The edition with the next rate can begin later than the rate.
+    private mutating func compareRates(_ before: Catalogue, _ after: Catalogue, today: Day) {
+        for edition in after.editions where !before.editions.contains(where: { $0 === edition }) {
+            for list in before.edition(on: edition.from).codeLists {
+                guard let last = list.lastDay, last < today, edition.codeList(list.name)?.lastDay != last else {
+                    continue
+                }
+                for kind in edition.kinds { kinds[kind.code] = min(last, kinds[kind.code] ?? last) }
+            }
         }
     }
 

@@ -152,6 +152,7 @@ struct InPlaceDerivation: CentreDuty {
         }
         try apply.indexing.learnNew(record.keys, leadTo: UInt64(anchor))
         try apply.placing.noteNumbers(in: record)
+        try apply.judge.raiseNew(apply.judge.brokenByLaterRates(record), record, anchor)
         var own = try apply.accounts.events(
             of: record, anchor: anchor, number: stored.number, subjects: subjects, isNew: false)
         for place in own.indices { own[place].scope = apply.sealed(own[place].scope) }

@@ -45,10 +45,15 @@ extension CentreJudge {
         guard !found.isEmpty,
             let first = apply.preparer.merge(stored.documents.filter(\.entry.act.opens), accounted: stored.day)
         else { return }
-        for problem in found.added(to: errors(of: record, with: first.written)) {
+        let added = found.added(to: errors(of: record, with: first.written))
+        try raiseNew(added.map { Law.Finding(code: $0.code, severity: $0.severity, path: $0.path) }, record, anchor)
+    }
+
+    /// Stores and reports the findings about a stored record that are not open yet.
+    func raiseNew(_ findings: [Law.Finding], _ record: DescribedRecord, _ anchor: Int64) throws {
+        for finding in findings {
             let open = try openFindings(of: anchor)
-            if open.contains(where: { $0.finding.code == problem.code && $0.finding.path == problem.path }) { continue }
-            let finding = Law.Finding(code: problem.code, severity: problem.severity, path: problem.path)
+            if open.contains(where: { $0.finding.code == finding.code && $0.finding.path == finding.path }) { continue }
             try raise(finding, of: anchor, body: record.sender, at: anchor, waits: [])
             apply.judging.reports.append(
                 FindingReport(at: LogAddress(packed: anchor), finding: finding, isWithdrawn: false))

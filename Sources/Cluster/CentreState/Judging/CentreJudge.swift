@@ -5,6 +5,7 @@ import Storage
 import StoreBase
 import Synchronization
 import Vault
+import Wire
 
 /// Tests and findings that wait for the end of a proposal, when all its entries are applied.
 struct Judging {
@@ -92,6 +93,7 @@ struct CentreJudge: CentreDuty {
         var found = plan.presence.isEmpty || !isTested ? [] : try presence(of: own, record, anchor, subjects)
         if let previous { found += brokenByMerging(record, previous) }
         found += brokenByUnknownEdition(record)
+        found += brokenByLaterRates(record).filter { late in !found.contains { $0.isSame(as: late) } }
         found += registerGaps(of: record)
         for one in open where isJudgedAtOnce(one.finding, of: record) {
             let waits = !isTested && test(of: one.finding, record.kind.code, record.judgingEdition) != nil
@@ -143,6 +145,14 @@ struct CentreJudge: CentreDuty {
         return record.judgingEdition.problems(
             ofMerged: record.written, kind: record.kind.code, checkedBy: record.edition,
             on: record.kind.documentDay(in: record.written) ?? record.accounted, received: record.accounted
+        ).map { Law.Finding(code: $0.code, severity: $0.severity, path: $0.path) }
+    }
+
+    /// Returns the rules that intake skipped, because the year's rate was not enacted yet.
+    func brokenByLaterRates(_ record: DescribedRecord) -> [Law.Finding] {
+        guard apply.level >= .seventh, record.isCounted, record.isOpened, !record.isCancelled else { return [] }
+        return record.edition.problems(
+            ofMerged: record.written, kind: record.kind, received: record.accounted, withRatesOf: law.catalogue.editions
         ).map { Law.Finding(code: $0.code, severity: $0.severity, path: $0.path) }
     }
 

@@ -148,12 +148,15 @@ package struct ExpiryWarning: Hashable, Sendable {
 
     private static func lists(of edition: Edition, _ today: Day) -> [ExpiryWarning] {
         endingLists(in: edition, on: today).map { name, last in
-            ExpiryWarning(
-                kind: .list,
-                sentence: """
-                    The last day of the rates or codes in the list \(name) is \(last.text): `esep catalogue enact` \
-                    brings an edition with the next ones.
-                    """)
+            let ofFines: Sentence = """
+                Fines after \(last.text) are not compared with their limits until the next monthly calculation index \
+                is enacted.
+                """
+            let end: Sentence = """
+                The last day of the rates or codes in the list \(name) is \(last.text). Run `esep catalogue export`, \
+                add the next ones, and run `esep catalogue enact`, as “New Year” in the manual describes.
+                """
+            return ExpiryWarning(kind: .list, sentence: (name == "mci" ? ofFines.text + " " : "") + end.text)
         }
     }
 

@@ -6,6 +6,8 @@ package struct ConditionContext: Sendable {
 
     /// True if working days are those of a proceeding's term, which can end under a later edition.
     var isOfTerm = false
+    /// Editions that supply the rate of a day for which `edition` has none.
+    var laterEditions: [Edition] = []
 
     package init(edition: Edition, received: Day) {
         self.edition = edition
@@ -125,7 +127,10 @@ extension Operand {
                 return nil
             }
             if context.edition.level == 5, let last = list.lastDay { day = min(day, last) }
-            return list.codes.first { $0.isValid(on: day) }.flatMap { Self.number($0, name) }
+            let code =
+                list.codes.first { $0.isValid(on: day) }
+                ?? context.laterEditions.flatMap { $0.codeList(list.name)?.codes ?? [] }.first { $0.isValid(on: day) }
+            return code.flatMap { Self.number($0, name) }
         case .product(let left, let right):
             guard let left = left.weight(over: values, in: context), let right = right.weight(over: values, in: context)
             else { return nil }

@@ -72,6 +72,19 @@ extension Edition {
         }
     }
 
+    /// Returns the broken rules that this edition could not check, because only a later one has the rate of the day.
+    package func problems(
+        ofMerged values: Values, kind: CardKind, received: Day, withRatesOf editions: [Edition]
+    ) -> [Problem] {
+        let known = ConditionContext(edition: self, received: received)
+        var completed = known
+        completed.laterEditions = editions.filter { $0.from > from }
+        guard !completed.laterEditions.isEmpty, let position = kindTable.position(of: kind.code) else { return [] }
+        let (rules, day) = (plans[position].contentRules, kind.documentDay(in: values) ?? received)
+        let broken = problems(by: rules, .ofVoters, over: values, on: day, completed)
+        return broken.isEmpty ? [] : broken.added(to: problems(by: rules, .ofVoters, over: values, on: day, known))
+    }
+
     /// Applies those rules that are in force on a day.
     func problems(
         by rules: [BoundRule], _ use: RuleUse, over values: Values, on day: Day, _ conditions: ConditionContext

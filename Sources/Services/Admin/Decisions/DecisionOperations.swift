@@ -246,7 +246,10 @@ package struct DecisionOperations {
         guard asked.from >= act.date else {
             throw NodeError(
                 .invalid, "The edition would begin on \(asked.from.text), before its act of \(act.date.text).",
-                remedy: "Let it begin on the act's day or later.", field: "from")
+                remedy: """
+                    Nothing was changed. If the order is older, give its date with --date. Otherwise let the edition \
+                    begin on the order's date, with --from.
+                    """, field: "from")
         }
         guard asked.files.count == request.files.count else {
             throw NodeError(
