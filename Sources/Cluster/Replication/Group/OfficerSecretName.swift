@@ -1,3 +1,4 @@
+import Contract
 package import Law
 import Records
 import Storage
@@ -29,7 +30,11 @@ extension NationLaw {
         let credentials = officers.list.filter(\.hasUsableCredential).map {
             OfficerSecretName.credential($0.credential)
         }
-        let requests = approvals.undecided.filter { $0.state == .waiting && day <= $0.until }
+        // A repeated approval of a membership change reports whether the change is in effect.
+        let recent = (1..<approvals.next).suffix(100).compactMap { approvals.approvals[$0] }.filter {
+            if case .given = $0.state { $0.operation == Operation.changeMembers.id } else { false }
+        }
+        let requests = (approvals.undecided + recent).filter { day <= $0.until }
             .map { OfficerSecretName.request($0.request) }
         return Set(credentials + requests)
     }

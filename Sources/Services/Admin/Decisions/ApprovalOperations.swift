@@ -39,6 +39,7 @@ package struct ApprovalOperations {
         handlers[.listApprovals] = { call throws(NodeError) in .list(try await list(call.caller)) }
         handlers[.decideApproval] = { call throws(NodeError) in
             let request: ApprovalRequest = try call.request()
+            if request.verb == "approve", let done = try await finishedChange(call) { return .value(done) }
             let approval = try rules.waiting(call.name("approval"))
             guard request.verb == "approve" else { return .value(try await withdraw(approval, call.caller)) }
             return try await approve(approval, request, call.caller)
@@ -202,6 +203,20 @@ package struct ApprovalOperations {
             error.remedy = error.remedy.isEmpty ? note : "\(error.remedy) \(note)"
             throw error
         }
+    }
+
+    /// Returns the present group if the call repeats the approval of a membership change that is in effect.
+    private func finishedChange(_ call: ServiceCall) async throws(NodeError) -> MemberChangeAnswer? {
+        guard let approval = UInt32(call.name("approval")).flatMap({ rules.approvals.approvals[$0] }),
+            case .given = approval.state, rules.shows(approval, to: call.caller),
+            let request = try secrets.request(approval.request).flatMap({ StoredRequest(bytes: $0) }),
+            request.operation == .changeMembers, let verb = try? MemberChangeRequest(bytes: request.body).verb,
+            ![.rekey, .goOn].contains(verb),
+            var plan = try? await changeMembers(request.call(of: approval.officer, approvedBy: call.caller).asDryRun),
+            plan.before == plan.after
+        else { return nil }
+        plan.finish(isChanged: false)
+        return plan
     }
 
     /// Waits for new voters before the approval is committed, so that an interruption does not use the approval up.

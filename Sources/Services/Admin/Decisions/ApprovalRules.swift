@@ -143,7 +143,11 @@ package struct ApprovalRules {
         switch approval.state {
         case .waiting where today <= approval.until: return approval
         case .waiting: state = "Request \(number) expired on \(approval.until.adding(days: 1).text)"
-        case .given(let officer): state = "Request \(number) was approved by \(officer)"
+        case .given(let officer):
+            throw NodeError(
+                .conflict, "Request \(number) was approved by \(officer). It is not executed a second time.",
+                remedy: "Check its result. Repeat the original command only if the change is missing.",
+                field: "approval")
         case .withdrawn(let officer): state = "Request \(number) was withdrawn by \(officer)"
         }
         throw NodeError(
