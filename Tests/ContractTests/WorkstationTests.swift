@@ -117,6 +117,8 @@ import esep
         ("cluster stauts", "cluster status"), ("status", "cluster status"), ("member list", "centre member list"),
         ("center member promote c4", "centre member promote"), ("signin a.serikova", "sign-in"),
         ("cluster member list --json", "centre member list"), ("approve lsit", "approve list"),
+        ("user list", "officer list"), ("login a.serikova", "sign-in"), ("audit", "journal"), ("snapshot", "backup"),
+        ("version", "--version"),
     ])
     func aMistypedCommandGetsASuggestion(typed: String, meant: String) {
         let suggestion = CommandSuggestion(typed.split(separator: " ").map(String.init), root: Esep.self)

@@ -8,6 +8,11 @@ package struct CommandSuggestion {
     package let commands: [String]
 
     private static let limit = 5
+    /// Commands by the words that other programs use for them.
+    private static let synonyms = [
+        "user": "officer", "users": "officer", "login": "sign-in", "logout": "sign-out", "audit": "journal",
+        "snapshot": "backup", "version": "--version",
+    ]
 
     /// Returns nil if the arguments name a command, or if no command is similar.
     package init?(_ arguments: [String], root: any ParsableCommand.Type) {
@@ -19,6 +24,12 @@ package struct CommandSuggestion {
         }
         guard known < words.count, words[0] != "help", !group.configuration.subcommands.isEmpty else { return nil }
         let paths = Self.paths(below: root)
+        if known == 0, let command = Self.synonyms[words[0].lowercased()] {
+            let longer = [command] + words.dropFirst().prefix(1)
+            typed = "\(root._commandName) \(words[0])"
+            commands = [([root._commandName] + (paths.contains(longer) ? longer : [command])).joined(separator: " ")]
+            return
+        }
         // The last words can be arguments, and the first can be a wrong group.
         let starts = known > 0 && group.configuration.defaultSubcommand == nil ? [0, known] : [0]
         let phrases = starts.flatMap { start in (known..<words.count).reversed().map { words[start...$0] } }
