@@ -133,6 +133,33 @@ import esep
         #expect(failure?.sentence == "The node at \(address) cannot be reached: no program listens there.")
     }
 
+    @Test func onlyAnAuthorisedOfficerMaySendALargeRequest() async throws {
+        let folder = try TemporaryFolder()
+        let node = try FakeNode(directory: folder.url.path, http: "127.0.0.1:\(try Ports.free())")
+        let large = Contract.Operation.all.filter { $0.row.requestBytes > Limits.requestBytes }
+        #expect(large.count >= 3)
+        try await node.serve { addresses in
+            let url = try #require(addresses.network)
+            func isTooLarge(_ operation: Contract.Operation, _ role: OfficerRole?, _ size: Int) async -> Bool {
+                let (place, session) = (NodePlace.network(url, authority: nil), role.map(FakeOfficers.session))
+                let problem = await #expect(throws: ProblemAnswer.self) {
+                    try await Client.connected(to: place, name: url, bearer: session) {
+                        try await $0.bytes(operation, body: [UInt8](repeating: 32, count: size))
+                    }
+                }
+                return problem?.status == 413
+            }
+            for operation in large {
+                for role in [nil] + OfficerRole.allCases.map(Optional.some) {
+                    let hasRight = AccessTable.grant(of: operation, for: role) != nil
+                    let limit = hasRight ? operation.row.requestBytes : Limits.requestBytes
+                    #expect(await !isTooLarge(operation, role, limit), "\(operation.id)")
+                    #expect(await isTooLarge(operation, role, limit + 1), "\(operation.id)")
+                }
+            }
+        }
+    }
+
     @Test func aStoppedNodeOfThisMachineIsNamedWithoutAWait() async throws {
         let folder = try TemporaryFolder()
         let begun = ContinuousClock.now

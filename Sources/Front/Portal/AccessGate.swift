@@ -62,7 +62,7 @@ package struct AccessGate: Hashable, Sendable {
         return grant
     }
 
-    private func right(to operation: Contract.Operation, of officer: KnownOfficer) throws(ProblemAnswer) -> Grant {
+    func right(to operation: Contract.Operation, of officer: KnownOfficer) throws(ProblemAnswer) -> Grant {
         let own =
             officer.sender == nil
             ? AccessTable.grant(of: operation, for: officer.role) : AccessTable.grantOfProgram(for: operation)

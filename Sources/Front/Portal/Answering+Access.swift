@@ -23,6 +23,17 @@ extension Answering {
         }
     }
 
+    /// Returns why a network caller has no officer's right to an operation, before the body is read.
+    func refusal(of operation: Contract.Operation, to officer: KnownOfficer?) -> ProblemAnswer? {
+        guard let officer else { return .needsOfficer(operation) }
+        do throws(ProblemAnswer) {
+            _ = try AccessGate(areOfficersRequired: true, territory: territory).right(to: operation, of: officer)
+            return nil
+        } catch {
+            return error
+        }
+    }
+
     private func judged(_ question: Question) throws(ProblemAnswer) -> Admitted {
         let gate = AccessGate(
             areOfficersRequired: node.officers.areRequired, territory: territory,

@@ -80,9 +80,7 @@ struct Responder: Sendable {
             let operation = (try? found.get())?.operation
             name = operation?.id ?? name
             let (caller, officer) = try await identify(operation, request, context)
-            let limit = isOperator ? operation?.row.requestBytes : nil
-            let body = try await Self.collect(
-                request.plainBody(on: context.channel), limit: limit ?? Limits.requestBytes, what: "The request")
+            let body = try await body(of: request, context, operation, officer)
             switch found {
             case .success(let match) where match.operation == .signIn:
                 return Response(
@@ -99,6 +97,26 @@ struct Responder: Sendable {
             }
         } catch {
             return Response(.problem(error))
+        }
+    }
+
+    /// Reads a body. Only a caller who may use the operation gets its size limit.
+    private func body(
+        of request: Request, _ context: PortalContext, _ operation: Contract.Operation?, _ officer: KnownOfficer?
+    ) async throws(ProblemAnswer) -> [UInt8] {
+        let limit = operation?.row.requestBytes ?? Limits.requestBytes
+        let isLarge = limit > Limits.requestBytes && !isOperator
+        let refusal = isLarge ? operation.flatMap { answering.refusal(of: $0, to: officer) } : nil
+        do throws(ProblemAnswer) {
+            return try await Self.collect(
+                request.plainBody(on: context.channel), limit: refusal == nil ? limit : Limits.requestBytes,
+                what: "The request")
+        } catch {
+            guard error.status == 413 else { throw error }
+            var problem = error
+            problem.remedy = "Nothing was done. Send less in one request."
+            if let refusal { problem.remedy = refusal.detail + " " + refusal.remedy }
+            throw problem
         }
     }
 

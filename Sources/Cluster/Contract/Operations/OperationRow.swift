@@ -92,7 +92,7 @@ package struct OperationRow: Sendable {
     package var answer: Content
     /// HTTP status of a successful answer.
     package var status: Int
-    /// Largest request body on the node's own socket.
+    /// Largest request body on the node's own socket, and from an officer who may use the operation.
     package var requestBytes: Int
 
     static func get(

@@ -65,7 +65,7 @@ struct BackupCreate: NodeCommand {
         discussion: """
             The node keeps serving requests. It writes the backup itself, so its OS user needs write access to the \
             folders. Backups are incremental. A backup is complete only after it has been read back, and older backups \
-            are deleted only then.
+            are deleted only then. With --address, give absolute paths on the node's machine.
 
               esep backup create --to /srv/backups/kz-75-1 --key backup.pub \\
                 --keys-to /mnt/safe --keep 14 --data /var/lib/esep/kz-75-1
@@ -86,6 +86,9 @@ struct BackupCreate: NodeCommand {
     }
 
     func execute() async throws {
+        if connection.data == nil {
+            Console.complain("The node uses \(absolute(key)) and \(absolute(to)) on its own machine.")
+        }
         let request = BackupRequest(
             to: absolute(to), keyFile: absolute(key), keysTo: keysTo.map(absolute), keep: keep)
         let answer = try await connection.withClient { client in
