@@ -79,6 +79,16 @@
     - name: Write the options
       ansible.builtin.import_tasks: tasks/options.yml
 
+    - name: Name what the clients' CA does not permit
+      vars:
+        omitted: "{{ (esep_names | default([]) + [esep_address]) | difference(centre_names) }}"
+      ansible.builtin.debug:
+        msg: >-
+          The certificate of {{ inventory_hostname }} omits {{ omitted | join(', ') }}, so that clients keep their CA.
+          See "Client trust" in ops/docs/operating/security.md.
+      when: omitted | length > 0
+      changed_when: node | length == 0
+
     - name: Start the existing nodes
       ansible.builtin.include_tasks: tasks/serve.yml
       when: inventory_hostname == first_voter or node | length > 0

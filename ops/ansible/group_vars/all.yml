@@ -21,10 +21,20 @@ join_command: >-
   esep node join --token - --name {{ inventory_hostname }} --http {{ node_http | quote }} --data {{ node_data }}
   --secret-file {{ node_files }}.secret {{ '--listen ' ~ node_listen | quote if 'centre' in group_names else '' }}
 
-# All voters have the same names, so that clients trust one authority.
+# The CA that clients trust follows from the HTTPS names. So a running centre keeps its names, unless the inventory
+# gives all members a name that this CA does not permit. A member can add subdomains.
+member_names: "{{ groups.centre | map('extract', hostvars) | map(attribute='esep_names', default=[]) | list }}"
+inventory_names: >-
+  {{ (member_names | flatten + groups.centre | map('extract', hostvars, 'esep_address') | list) | unique }}
+running_names: "{{ hostvars[first_voter].node.httpNames | default([]) }}"
+permitted_name: "(?i)(^|[.])({{ running_names | map('regex_escape') | join('|') }})$"
+new_common_names: >-
+  {% for name in member_names | first | reject('search', permitted_name)
+     if member_names | reject('contains', name) | list | length == 0 %}{{ name }} {% endfor %}
+keeps_names: "{{ running_names | length > 0 and not new_common_names }}"
 centre_names: >-
-  {{ (groups.centre | map('extract', hostvars) | map(attribute='esep_names', default=[]) | flatten
-     + groups.centre | map('extract', hostvars, 'esep_address') | list) | unique }}
+  {{ (running_names + esep_names | default([]) | select('search', permitted_name) | list) | unique
+     if keeps_names | bool else inventory_names }}
 # The hold of an upgrade stays until the next upgrade moves it.
 site_options: >-
   {{ '--http-name ' ~ centre_names | join(' --http-name ') if 'centre' in group_names
