@@ -106,14 +106,17 @@ let package = Package(
 
         // Front: terminal, HTTP and web pages. `Portal` reaches a node through the protocols of `NodeBase`.
         module("Front/Terminal", ["Contract"]),
-        module("Front/Client", ["Contract", "Terminal", asyncHTTPClient, nioCore, nioHTTP1, nioPosix, nioSSL]),
+        module(
+            "Front/Client",
+            ["Contract", "Terminal", "Transport", asyncHTTPClient, nioCore, nioHTTP1, nioPosix, nioSSL]),
         module(
             "Front/PageData", exclude: ["esep.css", "esep.js", "icon.svg", "names.txt", "sentences.txt", "session.js"]),
         module("Front/Pages", ["Contract", "CZlib", "Law", "PageData", "Reports", "Sheets"]),
         module(
             "Front/Portal",
             [
-                "Contract", "Law", "NodeBase", "Pages", crypto, hummingbird, nioCore, nioHTTP1, nioPosix, nioSSL,
+                "Contract", "Law", "NodeBase", "Pages", "Transport", crypto, hummingbird, nioCore, nioHTTP1, nioPosix,
+                nioSSL,
                 nioTLS, lifecycle, logging,
             ]),
 

@@ -18,7 +18,8 @@ final class FakeNode: LocalAnswers {
     let answersLooksWithoutBasis: Bool
     let personalActs = 0
     let expiryWarnings: [ExpiryWarning] = []
-    var condition: NodeCondition { NodeCondition() }
+    let outage = Mutex<Outage?>(nil)
+    var condition: NodeCondition { NodeCondition(outage: outage.withLock { $0 }) }
     var hasUnreadRecords: Bool {
         get { state.withLock { $0.hasUnreadRecords } }
         set { state.withLock { $0.hasUnreadRecords = newValue } }

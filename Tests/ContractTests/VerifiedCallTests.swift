@@ -145,7 +145,8 @@ import Testing
                 services: [
                     NetworkServer(
                         network: network, officers: officers, mayOpen: false, logger: logger,
-                        application: Application(officers: officers, started: started))
+                        certificate: GivenCertificate(), onBound: {},
+                        application: { _, _ in Application(officers: officers, started: started) })
                 ], logger: logger))
         async let running: Void = group.run()
         try await Task.sleep(for: .milliseconds(200))

@@ -1,9 +1,12 @@
 import ClientCommands
 import Contract
+import Foundation
 import Logging
 import Node
 import NodeBase
+import Synchronization
 import Terminal
+import TestSupport
 import Testing
 import esep
 
@@ -84,9 +87,43 @@ import struct Portal.Reply
         #expect(PluginResult(stopped).state == .critical)
         #expect(PluginResult(stopped).line.hasPrefix("NODE CRITICAL - The disk is full. / x. |"))
         let starting = Self.node { ($0.state, $0.reason) = ("starting", "It waits.") }
-        #expect(PluginResult(starting).state == .warning)
+        #expect(PluginResult(starting).state == .critical)
         let unseen = PluginResult("NODE", error: Failure("It is not running."))
         #expect(unseen.state == .critical && unseen.line == "NODE CRITICAL - It is not running.")
+    }
+
+    /// The process tests bring real nodes into these states (`expectOutage`).
+    @Test(arguments: Outage.Cause.allCases) func allHealthSignalsAgreeOnEachOutage(cause: Outage.Cause) async throws {
+        let lesser = Outage.Cause.allCases.filter { $0 > cause }.map { Outage($0, "Lesser.") }
+        let outage = Outage.worst(of: lesser + [nil, Outage(cause, "Worst.")])
+        let status = Self.node(free: 1) { node in
+            node.warnings = ["A list expires."]
+            node.report(outage)
+        }
+        #expect(status.state != "serving" && status.reason == "Worst." && status.health?.isReady == false)
+        #expect(PluginResult(status).line.hasPrefix("NODE CRITICAL - Worst. Only 1 B"))
+
+        let centre = CentreStatusAnswer(leader: "c", term: 1, members: [], territories: [], level: nil)
+        let metrics = MetricFamily.text(of: StatusMetrics.families(status, .centre(centre)))
+        #expect(metrics.contains("\nesep_ready 0\n") && metrics.contains("esep_state{state=\"\(cause.state)\"} 1\n"))
+        let rules = try Repository.text(of: "ops/watching/alerts.yml").split(separator: "- alert:")
+        #expect(rules.contains { $0.contains("expr: esep_ready == 0\n") && $0.contains("severity: critical") })
+
+        var check = ClusterCheckAnswer(leader: "c", quorum: 2, tolerated: 1, live: 3, verdicts: [])
+        (check.outage, check.warnings, check.refusedLogs) = (outage?.reason, status.warnings, ["Refused."])
+        #expect(PluginResult(check).line.hasPrefix("CENTRE CRITICAL - Worst. Refused."))
+
+        let folder = try TemporaryFolder()
+        let node = try FakeNode(directory: folder.url.path)
+        node.outage.withLock { $0 = outage }
+        try await node.serve { addresses in
+            let code = await withCheckedContinuation { done in
+                Thread.detachNewThread {
+                    done.resume(returning: try? RawHTTP.exchange(socket: addresses.socket, "GET", "/readyz").status)
+                }
+            }
+            #expect(code == 503)
+        }
     }
 
     /// Days without a line are normal, but a wrong address does not mend itself.

@@ -24,6 +24,17 @@ struct APICertificateTests {
         #expect(try hosts(["::1"], "[::1]:8443") == ["::1"])
     }
 
+    @Test(arguments: [
+        ("a.kz", "a.kz 10.0.0.1", "a.kz 10.0.0.1"), ("a.kz c4.a.kz", "a.kz 10.0.0.1", "a.kz 10.0.0.1 c4.a.kz"),
+        ("ca.kz", "ca.kz 10.0.0.4", "ca.kz 10.0.0.4"), ("", "10.0.0.4", "10.0.0.4"),
+    ])
+    func aMemberAtANewAddressKeepsACAThatPermitsItsNames(given: String, authority: String, certificate: String) {
+        func names(_ text: String) -> [HostName] { text.split(separator: " ").compactMap { HostName(String($0)) } }
+        let chosen = CertificateNames(
+            given: names(given), all: names(given + " 10.0.0.4"), known: [names("a.kz 10.0.0.1")])
+        #expect(chosen.authority == names(authority) && chosen.certificate == names(certificate))
+    }
+
     @Test func anAddressThatOnlyThisMachineReachesNeedsNoCertificate() throws {
         #expect(try hosts([], "127.0.0.1:8080") == [])
         #expect(try hosts([], "localhost:8080") == [])
@@ -145,9 +156,9 @@ struct APICertificateTests {
     @Test func namesAreKeptForLaterStartsUntilTheyAreRemoved() async throws {
         let centre = try await StoppedCentre()
         func names(_ given: [String]?) throws -> [String]? {
-            let files = try OpenedFiles.open(OpenOptions(directory: centre.directory.root.path))
+            var files = try OpenedFiles.open(OpenOptions(directory: centre.directory.root.path))
             defer { try? files.keyring.close() }
-            return try APICertificate.names(given, files)
+            return try APICertificate.names(given, &files)
         }
         #expect(try names([]) == [])
         #expect(try names(["localhost", "a.kz"]) == ["localhost", "a.kz"])

@@ -116,8 +116,7 @@ extension ProcessTests {
             // A record with personal data needs an access entry, and the disk has no space for it.
             let look = try seat.run(["record", "show", first])
             #expect(look.status == 0 || look.errors.lowercased().contains("full"), "\(look)")
-            let state = try seat.json(["node", "status"])
-            #expect(state["state"].text == "read-only", "\(state)")
+            try seat.expectOutage("The disk is full", state: "read-only")
 
             disk.free()
             try untilTrue("the node sees the space") { try seat.nodeStatus()["state"].text != "read-only" }

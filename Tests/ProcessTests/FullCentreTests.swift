@@ -29,6 +29,9 @@ extension ProcessTests {
             #expect(try isReadOnly(cluster.centre), "a full disk stopped nothing: \(cluster.centre.log.suffix(2000))")
             #expect(registered == 100 + (files.count - 1) * Self.documentsATime)
 
+            try cluster.centre.expectOutage("The disk is full", state: "read-only")
+            try cluster.centre.expectCentreOutage("The disk is full")
+
             // Answers without personal data need no journal entry. Everything that must be written is refused with the
             // reason.
             #expect(try cluster.centre.json(["account", "count"]).exists)

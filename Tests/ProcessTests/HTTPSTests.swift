@@ -56,6 +56,55 @@ extension ProcessTests {
             #expect(office.output.contains("HTTP/1.1 200"), "\(office)")
         }
 
+        @Test func newAndMovedMembersKeepTheCAAndTheCheckNamesOneThatDoesNot() throws {
+            let (cluster, port, _) = try Self.centre()
+            let (first, second) = (cluster.centre, Seat(name: "centre-2", directory: cluster.folder.path("centre-2")))
+            let (names, authority) = (["--http-name", "localhost"], cluster.folder.path("first-day.pem"))
+            func restart(_ node: Seat, _ options: [String]) throws {
+                node.stop()
+                node.extra = options
+                try node.start()
+            }
+            func isTrusted(_ ip: String) throws -> Bool {
+                try Tool.curl(port, ["--cacert", authority, "--resolve", "localhost:\(port):\(ip)"]).status == 0
+            }
+            func check() throws -> String { try first.run(["cluster", "check"]).output }
+            try restart(first, names)
+            try TestFile.write(try TestFile.bytes(first.directory + "/tls/web-authority.pem"), to: authority)
+            _ = try first.done(["node", "address", "--http", "127.0.0.3:\(port)"])
+            try restart(first, names)
+            #expect(try isTrusted("127.0.0.3"))
+
+            let addresses = ["--listen", "127.0.0.1:\(try Ports.free())", "--http", "127.0.0.2:\(port)"]
+            _ = try second.done(
+                ["node", "join", "--token", "-", "--name", second.name] + addresses,
+                input: try first.done(["cluster", "token", "--role", "centre"]).bytes)
+            try restart(second, names)
+            _ = try first.done(["centre", "member", "add", second.name])
+            try untilTrue("the first CA verifies the new member") { try isTrusted("127.0.0.2") }
+            #expect(try !check().contains("HTTPS"))
+
+            try restart(second, names + ["--http-exact-names"])
+            #expect(try !isTrusted("127.0.0.2"))
+            let remedy = ["--http-exact-names"] + names + ["--http-name", "127.0.0.1"]
+            try untilTrue("the check names the member") {
+                try check().contains("restart centre-2 with `\(remedy.joined(separator: " "))`")
+            }
+            try restart(second, remedy)
+            #expect(try isTrusted("127.0.0.2"))
+        }
+
+        @Test func anOfficeIsWarnedOfACertificateWithoutAName() throws {
+            let (cluster, port) = (try TestCluster(), try Ports.free())
+            let seat = try cluster.join("KZ-75", starting: false)
+            _ = try seat.done(["node", "address", "--http", "127.0.0.1:\(port)"])
+            // Client certificates make even a loopback address use TLS.
+            seat.extra = ["--http-clients", seat.directory + "/tls/authority.pem"]
+            try seat.start()
+            let check = try seat.run(["node", "status", "--nagios"])
+            #expect(check.status == 1 && check.output.contains("certificate has no host name"), "\(check)")
+        }
+
         @Test func aReplacedCertificateIsServedWithoutARestartAndABrokenOneIsNot() throws {
             let (cluster, port, authority) = try Self.centre()
             let folders = ["first", "second"].map { cluster.folder.path($0) }
@@ -160,6 +209,10 @@ extension ProcessTests {
             #expect(!FileManager.default.fileExists(atPath: folder))
             let running = try cluster.centre.run(issue)
             #expect(running.status == 0 && running.output.contains(folder + "/key.pem"), "\(running)")
+            let modes = try ["/key.pem", "/cert.pem"].map {
+                try FileManager.default.attributesOfItem(atPath: folder + $0)[.posixPermissions] as? NSNumber
+            }
+            #expect(modes.map { $0?.intValue } == [0o600, 0o644])
             let journal = try cluster.centre.json(["journal", "show", "--action", "certificate.issued"]).list
             #expect(journal.count == 1, "\(journal)")
         }

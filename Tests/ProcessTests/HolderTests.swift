@@ -37,6 +37,12 @@ extension ProcessTests {
             }
             let journal = try cluster.centre.json(["journal", "show", "--action", "record.transferred"])
             #expect(journal.list.first?["basis"].text == "CPC art. 187")
+
+            #expect(!here["released"].exists)
+            _ = try cluster.centre.done(["record", "transfer", number, "--to", "KZ-79", "--release"] + Self.act)
+            try untilTrue("the giver marks its copy") {
+                try giver.done(["record", "show", number]).output.contains("released to another office")
+            }
         }
 
         @Test func aClosedBodyIsRefusedWithASentenceAndItsSuccessorHoldsItsRecords() throws {

@@ -60,6 +60,8 @@ extension ProcessTests {
 
             // The copy of a directory registers nothing until the centre has answered.
             cluster.centre.stop()
+            try untilTrue("the territory is offline") { try seat.status()["centre"]["connected"].flag == false }
+            #expect(try Self.ask(seat, "/readyz") == "200 ready\n")
             seat.stop()
             let copy = Seat(name: "copy", directory: cluster.folder.path("copy"))
             try FileManager.default.copyItem(atPath: seat.directory, toPath: copy.directory)
@@ -71,6 +73,14 @@ extension ProcessTests {
             copy.stop()
             let gone = try copy.run(["node", "status", "--nagios"])
             #expect(gone.status == 2 && gone.output.hasPrefix("NODE CRITICAL"), "\(gone)")
+        }
+
+        @Test func allSignalsReportAMemberThatIsNotAddedOrHasNoLeader() throws {
+            let group = try CentreGroup.Group()
+            try group.join("centre-4").expectOutage("is not a member", state: "starting")
+            for node in group.nodes.dropFirst() { node.kill() }
+            try group.nodes[0].expectOutage("has no leader", state: "read-only")
+            try group.nodes[0].expectCentreOutage("")
         }
 
         @Test func aSupportReportHasNoNameOrNumberOfAPerson() throws {

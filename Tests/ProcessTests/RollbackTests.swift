@@ -119,6 +119,8 @@ extension ProcessTests {
             centre.kill()
             try centre.start()
             #expect(try warnings(of: centre).contains(Self.warning))
+            try centre.expectOutage(Self.warning, state: "read-only")
+            try centre.expectCentreOutage("The centre was reset")
             let kept = try #require(try centre.confirmed().first).number
             let cancelled = try centre.run(["record", "cancel", kept, "--reason", "ERR"])
             #expect(cancelled.status != 0 && cancelled.errors.contains(Self.warning), "\(cancelled)")
@@ -133,6 +135,33 @@ extension ProcessTests {
             try untilTrue("the dismissal is back") { centre.log.contains("had lost: officer.disabled") }
             try untilTrue("the numbers are back") { (try? numbers(at: [centre])) == given }
             #expect(given.count == 6)
+        }
+
+        @Test func anOfficeIsToldOfAConfirmedNumberThatAnotherCardGot() throws {
+            let cluster = try TestCluster()
+            let (centre, office, quiet) = (cluster.centre, try cluster.join("KZ-75"), try cluster.join("KZ-10"))
+            func deliver(_ seat: Seat, _ code: String) throws -> (provisional: String, number: String) {
+                _ = try seat.register(try cluster.generate(code, count: 1, seed: 1, kind: "CR-1"))
+                try untilTrue("the card is confirmed", tries: 600) { try !seat.confirmed().isEmpty }
+                return try #require(try seat.confirmed().first)
+            }
+            quiet.stop()
+            try takeImages(of: [centre])
+            let lost = try deliver(office, "KZ-75")
+            office.stop()
+            try reset([centre])
+            try quiet.start()
+            #expect(try deliver(quiet, "KZ-10").number == lost.number)
+            try office.start()
+            try centre.expectOutage(Self.warning, state: "read-only")
+            centre.stop()
+            try recover(centre)
+            try untilTrue("the office is warned", tries: 900) {
+                (try? warnings(of: office))?.contains(lost.number) == true
+            }
+            #expect(try warnings(of: office).contains(lost.provisional))
+            let record = try office.json(["record", "show", lost.provisional])
+            #expect(record["former_numbers"].list.compactMap(\.text) == [lost.number])
         }
 
         @Test func aRestoredCentreServesNoClerkBeforeAReportAndClosesAStolenSeatAgain() throws {
@@ -156,11 +185,14 @@ extension ProcessTests {
                 environment: environment)
             let refused = try Program.run(["record", "list"] + data, environment: environment)
             #expect(refused.status != 0 && refused.errors.contains("cannot verify user accounts"), "\(refused)")
+            try restored.expectOutage("waiting for the reports", state: "starting")
+            try restored.expectCentreOutage("The recovered centre is waiting")
             try office.start()
             try untilTrue("the clerk is served", tries: 600) {
                 try Program.run(["record", "list"] + data, environment: environment).status == 0
             }
             #expect(restored.log.contains("had lost: closure.seat"))
+            #expect(try restored.nodeStatus()["state"].text == "serving")
             try stolen.start()
             try untilTrue("the stolen node is refused") { stolen.log.contains("another node by act 7") }
         }

@@ -30,6 +30,7 @@ extension ProcessTests {
             #expect(refused.status != 0 && refused.errors.contains("trust-clock"), "\(refused)")
             #expect(seat.log.contains("valid by the centre's clock, but not by this machine's"))
             #expect(try seat.records().count == 5)
+            try seat.expectOutage("clock", state: "read-only")
             seat.stop()
 
             seat.environment = [:]

@@ -42,12 +42,14 @@ import Wire
         var state = bench.role.state
         state.downlink = 7
         var turn = TerritoryTurn()
-        turn.taken = [.notice(code: "renumbered", text: "one number was assigned twice")]
+        turn.taken = [
+            .notice(code: "renumbered", text: RenumberingNotice(index: 1, formerNumber: "2026/00000001").text)
+        ]
         turn.state = state
         turn.isDurable = true
         try bench.store.commit(turn)
         try bench.store.restartDownlink()
-        #expect(try bench.store.notices(limit: 10).isEmpty)
+        #expect(try bench.store.renumberings(limit: 10).isEmpty)
         try bench.store.close()
         state.downlink = 0
         #expect(try StoreBench(scratch).store.recovered == state)

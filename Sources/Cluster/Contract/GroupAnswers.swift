@@ -189,6 +189,8 @@ package struct ClusterCheckAnswer: PlainAnswer, DescribedValue {
     package var verdicts: [Verdict]
     /// The level in force in the group.
     @OptionalMember package var level: UInt64?
+    /// Reason why the centre refuses national requests although it has a leader. It is critical.
+    @OptionalMember package var outage: String?
     /// Sentences that name the members that are disconnected or have failed.
     @OptionalMember package var failures: [String] = []
     /// Sentences that name the logs that the centre refuses. They are critical, but make no restart unsafe.
@@ -202,8 +204,14 @@ package struct ClusterCheckAnswer: PlainAnswer, DescribedValue {
 
     private enum CodingKeys: String, CodingKey {
         case leader, quorum, tolerated = "failures_tolerated", live, verdicts = "nodes", level, warnings, arrivals
-        case failures, lenientSettings, refusedLogs
+        case failures, lenientSettings, refusedLogs, outage
     }
+
+    /// Critical problems, the worst first.
+    package var critical: [String] { [outage].compactMap(\.self) + refusedLogs }
+
+    /// Warnings that `critical` does not repeat.
+    package var otherWarnings: [String] { warnings.filter { $0 != outage } }
 
     package init(
         leader: String, quorum: UInt64, tolerated: UInt64, live: UInt64, verdicts: [Verdict], level: UInt64? = nil

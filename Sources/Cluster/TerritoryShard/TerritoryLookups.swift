@@ -1,7 +1,7 @@
 package import Records
 package import Roles
 package import Storage
-import StoreBase
+package import StoreBase
 package import Uplink
 import Vault
 import Wire
@@ -274,14 +274,15 @@ extension TerritoryStore {
         }
     }
 
-    /// Returns notices from the centre, the newest first.
-    package func notices(limit: Int) throws(StorageError) -> [(code: String, text: String)] {
+    /// Returns the notices about replaced confirmed numbers, the newest first.
+    ///
+    /// - Parameter index: log index of the document; nil for all documents.
+    package func renumberings(at index: EntryIndex? = nil, limit: Int) throws(StorageError) -> [RenumberingNotice] {
         try file.read { connection in
-            return try connection.rows(
-                "SELECT code, text FROM notices WHERE id > 0 ORDER BY id DESC LIMIT ?", Int64(limit)
-            ) {
-                ($0.text(0), $0.text(1))
-            }
+            try connection.rows(
+                "SELECT text FROM notices WHERE text BETWEEN ?1 AND ?1 || '~' AND code = ?2 ORDER BY +id DESC LIMIT ?3",
+                RenumberingNotice.prefix(index: index), RenumberingNotice.code, Int64(limit)
+            ) { $0.text(0) }.compactMap(RenumberingNotice.init(text:))
         }
     }
 

@@ -18,9 +18,7 @@ package enum ConnectFailure: Hashable, Sendable, CustomStringConvertible {
         case ChannelError.connectTimeout: self = .noAnswer
         case let error as IOError: self.init(code: error.errnoCode, "\(error)")
         case let error as NIOConnectionError:
-            // A name can have several addresses. One that refuses says more than one that is silent.
-            let failures = error.connectionErrors.map { ConnectFailure($0.error) }
-            self = failures.first { $0 == .refused } ?? failures.first ?? .unknownHost
+            self = error.connectionErrors.first.map { ConnectFailure($0.error) } ?? .unknownHost
         default: self = .other("\(error)")
         }
     }

@@ -19,6 +19,9 @@ package struct HostCertificate: Sendable {
         bytes = der
     }
 
+    /// Returns the distinguished name of a certificate's issuer, without verifying the certificate.
+    package static func issuer(ofDER der: [UInt8]) -> String? { try? CertificateBytes.parse(der).issuer.description }
+
     fileprivate static func hosts(of certificate: Certificate) throws(TransportError) -> [HostName] {
         let names = try CertificateBytes.rethrowing {
             try certificate.extensions.subjectAlternativeNames.map { Array($0) }

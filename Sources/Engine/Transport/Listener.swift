@@ -11,7 +11,8 @@ package final class Listener: Sendable {
     package let port: Int
     package let relays: Relays
 
-    private let channel: any Channel
+    /// One socket for each local address of the host name.
+    private let channels: [any Channel]
     private let state: State
     private let continuation: AsyncStream<Connection>.Continuation
 
@@ -34,10 +35,10 @@ package final class Listener: Sendable {
     }
 
     private init(
-        channel: any Channel, port: Int, relays: Relays, state: State, connections: AsyncStream<Connection>,
+        channels: [any Channel], port: Int, relays: Relays, state: State, connections: AsyncStream<Connection>,
         continuation: AsyncStream<Connection>.Continuation
     ) {
-        self.channel = channel
+        self.channels = channels
         self.port = port
         self.relays = relays
         self.state = state
@@ -100,15 +101,32 @@ package final class Listener: Sendable {
                     try channel.pipeline.syncOperations.addHandler(gate, position: .first)
                 }
             }
+        let channels = try await bind(bootstrap, host: host, port: port, configuration.lookup)
+        return Listener(
+            channels: channels, port: channels[0].localAddress?.port ?? port, relays: relays, state: state,
+            connections: connections, continuation: continuation)
+    }
+
+    /// Returns at least one socket. If one closes, all close.
+    private static func bind(
+        _ bootstrap: ServerBootstrap, host: String, port: Int, _ lookup: HostLookup
+    ) async throws(TransportError) -> [any Channel] {
+        var channels: [any Channel] = []
         do {
-            let channel = try await bootstrap.bind(host: host, port: port).get()
-            return Listener(
-                channel: channel, port: channel.localAddress?.port ?? port, relays: relays, state: state,
-                connections: connections,
-                continuation: continuation)
+            for ip in await lookup.listenAddresses(for: host, isForNodes: true) {
+                let port = channels.first?.localAddress?.port ?? port
+                channels.append(try await bootstrap.bind(host: ip, port: port).get())
+            }
+            guard !channels.isEmpty else { throw BindFailure.unknownHost }
         } catch {
-            throw .cannotBind(address: "\(host):\(port)", reason: "\(error)")
+            for channel in channels { try? await channel.close().get() }
+            throw .cannotBind(address: "\(host):\(port)", reason: BindFailure(error))
         }
+        for channel in channels.dropFirst() {
+            channel.closeFuture.whenComplete { [first = channels[0]] _ in first.close(promise: nil) }
+            channels[0].closeFuture.whenComplete { _ in channel.close(promise: nil) }
+        }
+        return channels
     }
 
     /// Returns a place for a new connection, or nil if none is free.
@@ -141,7 +159,7 @@ package final class Listener: Sendable {
     ///   connection.
     package func closesByItself() async -> Bool {
         // The close future of a channel never fails.
-        try? await channel.closeFuture.get()
+        for channel in channels { try? await channel.closeFuture.get() }
         continuation.finish()
         return !state.current.withLockedValue { $0.isClosing }
     }
@@ -150,7 +168,7 @@ package final class Listener: Sendable {
     package func close() async {
         state.current.withLockedValue { $0.isClosing = true }
         // An error means that the port is already closed.
-        try? await channel.close().get()
+        for channel in channels { try? await channel.close().get() }
         continuation.finish()
     }
 }

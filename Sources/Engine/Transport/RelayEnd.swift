@@ -20,16 +20,14 @@ final class RelayEnd: ChannelDuplexHandler {
         let near = RelayEnd()
         near.early = early
         do { try near.install(in: accepted, limits) } catch { return accepted.close(promise: nil) }
-        ClientBootstrap(group: accepted.eventLoop)
-            .connectTimeout(.milliseconds(limits.relayConnectMilliseconds))
-            .channelOption(.tcpOption(.tcp_nodelay), value: 1)
-            .connect(host: target.host, port: target.port)
+        let eventLoop = accepted.eventLoop
+        eventLoop.makeFutureWithTask { try await connect(to: target, on: eventLoop, limits) }
             .assumeIsolated()
             .whenComplete { result in
                 // The target sends nothing before the caller's first bytes, so no byte arrives before the handler.
                 guard case .success(let dialled) = result else { return near.close() }
                 let far = RelayEnd()
-                guard near.context != nil, (try? far.install(in: dialled, limits)) != nil else {
+                guard near.context != nil, dialled.isActive, (try? far.install(in: dialled, limits)) != nil else {
                     dialled.close(promise: nil)
                     return near.close()
                 }
@@ -38,6 +36,21 @@ final class RelayEnd: ChannelDuplexHandler {
                 near.early = ByteBuffer()
                 near.resumeReading()
             }
+    }
+
+    private static func connect(
+        to target: Relays.Target, on eventLoop: any EventLoop, _ limits: Configuration
+    ) async throws -> any Channel {
+        for ip in await limits.lookup.addresses(of: target.host) {
+            let attempt = ClientBootstrap(group: eventLoop)
+                .connectTimeout(.milliseconds(limits.relayConnectMilliseconds))
+                .channelOption(.tcpOption(.tcp_nodelay), value: 1)
+                .connect(host: ip, port: target.port)
+            guard let channel = try? await attempt.get() else { continue }
+            limits.lookup.prefer(ip, for: target.host)
+            return channel
+        }
+        throw TransportError.cannotReach(address: target.host, reason: .noAnswer)
     }
 
     private func install(in channel: any Channel, _ limits: Configuration) throws {

@@ -13,6 +13,7 @@ package struct Configuration: Sendable {
     package var greetingMilliseconds: Int64 = 5_000
     /// Time to reach the peer.
     package var connectMilliseconds: Int64 = 5_000
+    package var lookup = HostLookup.shared
     /// Time to reach the target of a relay.
     package var relayConnectMilliseconds: Int64 = 1_500
     /// Time without a received byte after which a peer counts as lost. Both ends send keep-alives far more often.

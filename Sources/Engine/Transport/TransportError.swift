@@ -19,7 +19,7 @@ package enum TransportError: Error, Hashable, Sendable, CustomStringConvertible 
     case tooManyConnections(limit: Int)
     /// More bytes were waiting to be sent than a connection may hold.
     case backlogFull
-    case cannotBind(address: String, reason: String)
+    case cannotBind(address: String, reason: BindFailure)
     case cannotReach(address: String, reason: ConnectFailure)
     case badCertificate(String)
     case closed(String)

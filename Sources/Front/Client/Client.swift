@@ -7,6 +7,7 @@ import NIOPosix
 import NIOSSL
 import Synchronization
 import Terminal
+import Transport
 
 /// Address of a node, on this machine or on the network.
 package enum NodePlace: Sendable {
@@ -60,7 +61,8 @@ package struct ClientCertificate: Sendable {
 
 /// Client of the HTTP API. It throws a problem of the API as `ProblemAnswer`.
 package struct Client: Sendable {
-    private let http: HTTPClient
+    private let pools: ConnectionPools
+    private var http: HTTPClient
     private var base: String
     /// The address as the user wrote it.
     private var name: String
@@ -100,19 +102,13 @@ package struct Client: Sendable {
         if case .network(_, let authority, let certificate) = place {
             configuration.tlsConfiguration = try tls(authority: authority, certificate: certificate)
         }
-        let http = HTTPClient(eventLoopGroupProvider: .singleton, configuration: configuration)
+        let pools = ConnectionPools(configuration)
+        defer { pools.close() }
         let directory: String? = if case .directory(let directory) = place { directory } else { nil }
         let client = Client(
-            http: http, base: place.base, name: name, directory: directory,
+            pools: pools, http: pools.direct, base: place.base, name: name, directory: directory,
             restart: directory.map { Restart(directory: $0) }, bearer: bearer)
-        do {
-            let value = try await body(client)
-            try await http.shutdown()
-            return value
-        } catch {
-            try? await http.shutdown()
-            throw error
-        }
+        return try await body(client.resolved())
     }
 
     /// Probes the addresses, and runs `body` with a client that fails over among them.
@@ -129,11 +125,17 @@ package struct Client: Sendable {
             redirectConfiguration: .disallow, timeout: .init(connect: .seconds(probeSeconds - 2)))
         configuration.connectionPool.retryConnectionEstablishment = waitsForRestart
         configuration.connectionPool.idleTimeout = idleTimeout
-        let http = HTTPClient(eventLoopGroupProvider: .singleton, configuration: configuration)
-        // Waiting for the shutdown would wait for the connection attempts to dead machines.
-        defer { Task { try? await http.shutdown() } }
-        let unbound = Client(http: http, base: "", name: "", directory: nil, restart: nil, bearer: bearer)
-        let selection = try await NodeSelection.probing(addresses, expected: cluster) { await unbound.at($0).probe() }
+        let pools = ConnectionPools(configuration)
+        defer { pools.close() }
+        let unbound = Client(
+            pools: pools, http: pools.direct, base: "", name: "", directory: nil, restart: nil, bearer: bearer)
+        let selection = try await NodeSelection.probing(addresses, expected: cluster) { address in
+            do {
+                return try await unbound.at(address).resolved().probe()
+            } catch {
+                return .failed(error as? Failure ?? Failure("\(error)"))
+            }
+        }
         for failure in selection.skipped where reported.withLock({ $0.insert(failure.sentence).inserted }) {
             Console.complain("\(failure.sentence) Using \(selection.addresses[0]).")
         }
@@ -154,7 +156,27 @@ package struct Client: Sendable {
     /// Returns a client of only this address.
     private func at(_ address: String) -> Client {
         var client = self
-        (client.base, client.name, client.failover) = (address, address, nil)
+        (client.http, client.base, client.name, client.failover) = (pools[address], address, address, nil)
+        return client
+    }
+
+    /// Returns a client that is bound to an IP address of its host name. Of several, it prefers one with a ready node.
+    private func resolved() async throws -> Client {
+        guard directory == nil, let host = URL(string: base)?.host, !host.contains(":") else { return self }
+        var addresses = await HostLookup.shared.addresses(of: host)
+        guard addresses != [host] else { return self }
+        guard !addresses.isEmpty else { throw unreachable("no machine of this name is known").failure }
+        if addresses.count > 1 {
+            addresses = try await NodeSelection.probing(addresses, expected: nil, takesFirstReady: true) { ip in
+                var one = self
+                one.http = pools.client(for: host, at: ip)
+                return await one.probe()
+            }.addresses
+        }
+        HostLookup.shared.prefer(addresses[0], for: host)
+        var client = self
+        client.http = pools.client(for: host, at: addresses[0])
+        pools[base] = client.http
         return client
     }
 
@@ -297,8 +319,10 @@ package struct Client: Sendable {
             request.body = .bytes(body)
         }
         let prepared = request
+        // Like the node, the client allows a second for each kilobyte of the body.
+        let seconds = answerSeconds + Int64(body?.count ?? 0) / 1_000
         return try await reaching {
-            let response = try await http.execute(prepared, timeout: .seconds(answerSeconds))
+            let response = try await http.execute(prepared, timeout: .seconds(seconds))
             let answer = Array(buffer: try await response.body.collect(upTo: Self.answerBytes))
             let unreadable = response.headers.first(name: Contract.Operation.unreadableField)
             if let unreadable { Console.complain(GapWords.unreadableWarning(unreadable)) }
@@ -422,10 +446,8 @@ package struct Client: Sendable {
             throw unreachable("it does not answer")
         } catch is ChannelError, is HTTPParserError, NIOSSLError.uncleanShutdown {
             throw broken
-        } catch let error as NIOConnectionError {
-            // A name can lead to several addresses; these errors concern all of them.
-            throw unreachable(
-                error.connectionErrors.isEmpty ? "no machine of this name is known" : "no program listens there")
+        } catch is NIOConnectionError {
+            throw unreachable("no program listens there")
         } catch NIOSSLError.handshakeFailed, is NIOSSLExtraError {
             let failure = Failure(
                 "The node at \(name) cannot be reached: its certificate is not accepted.",

@@ -97,11 +97,11 @@ package final class Failover: Sendable {
 }
 
 extension Failure {
-    /// Combines the failures of several addresses. Each remedy appears once.
+    /// Combines the failures of several addresses. Each sentence and remedy appears once.
     init(joining failures: [Failure]) {
         var seen: Set<String> = []
         self.init(
-            failures.map(\.sentence).joined(separator: "\n"),
+            failures.map(\.sentence).filter { seen.insert($0).inserted }.joined(separator: "\n"),
             remedy: failures.map(\.remedy).filter { seen.insert($0).inserted }.joined(separator: "\n  "))
     }
 }

@@ -48,8 +48,12 @@ package struct NodeSelection {
     private static let grace = Duration.seconds(1)
 
     /// Probes all addresses at the same time, so that a dead machine delays a command only by `grace`.
+    ///
+    /// - Parameter takesFirstReady: true to wait for no other address if the first one is ready, and only briefly
+    ///   otherwise.
     static func probing(
-        _ addresses: [String], expected: String?, _ probe: @escaping @Sendable (String) async -> Probe
+        _ addresses: [String], expected: String?, takesFirstReady: Bool = false,
+        _ probe: @escaping @Sendable (String) async -> Probe
     ) async throws -> NodeSelection {
         let results = await withTaskGroup(of: (String, Probe)?.self) { group in
             for address in addresses { group.addTask { (address, await probe(address)) } }
@@ -59,8 +63,9 @@ package struct NodeSelection {
                 guard case .responded(let cluster, true) = result, expected == nil || cluster == expected else {
                     continue
                 }
+                if takesFirstReady, address == addresses[0] { break }
                 group.addTask {
-                    try? await Task.sleep(for: grace)
+                    try? await Task.sleep(for: takesFirstReady ? grace / 4 : grace)
                     return nil
                 }
             }

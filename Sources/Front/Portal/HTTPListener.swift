@@ -1,3 +1,4 @@
+import Contract
 import Glibc
 import HTTPTypes
 import HummingbirdCore
@@ -5,17 +6,20 @@ import Logging
 import NIOCore
 import NIOHTTP1
 import NIOPosix
+import NodeBase
 import ServiceLifecycle
 
 /// Serves one address: passes each request to the responder, and writes its response.
 struct HTTPListener: Service {
     let responder: Responder
     let server: HTTPServerBuilder
-    let configuration: ServerConfiguration
-    let onBound: @Sendable () async -> Void
+    var address: BindAddress
+    var onBound: @Sendable () async -> Void
     let logger: Logger
 
     func run() async throws {
+        let places = MaximumAvailableConnections(OpenFileLimit.current.requests(atMost: Limits.connections))
+        let configuration = ServerConfiguration(address: address, availableConnectionsDelegate: places)
         let service = try server.buildServer(
             configuration: configuration, eventLoopGroup: MultiThreadedEventLoopGroup.singleton, logger: logger
         ) { (request, writer: consuming ResponseWriter, channel) in

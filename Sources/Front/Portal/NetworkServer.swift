@@ -1,6 +1,9 @@
+import Contract
 import Logging
 import NodeBase
 import ServiceLifecycle
+import Synchronization
+import Transport
 
 /// Server of the network API. While callers would be unknown, it leaves an address closed that other machines can
 /// reach. It opens the address as soon as the nation has officers.
@@ -10,24 +13,31 @@ struct NetworkServer: Service {
     /// True if the address may be served at once.
     let mayOpen: Bool
     let logger: Logger
-    let application: any Service
+    let certificate: GivenCertificate
+    /// Called once, when all IP addresses of the host are open.
+    let onBound: @Sendable () async -> Void
+    /// Returns the server of one IP address.
+    let application: @Sendable (_ ip: String, _ onBound: @escaping @Sendable () async -> Void) -> any Service
 
     func run() async throws {
         guard !mayOpen else { return try await serve() }
-        logger.error(
+        logger.notice(
             """
-            the HTTP API is not served on \(network.url): every machine on the network could use it, and the nation \
-            has no officers who could sign in. Add the first officer (esep officer add --help), and this node opens \
-            the address without a restart. Or require certificates of clients \
-            (esep node start --http-clients AUTHORITY.pem), or listen on 127.0.0.1
+            the HTTP API is not served on \(network.url) until the first user account exists. Add it with `esep \
+            officer add`, or require client certificates with `esep node start --http-clients AUTHORITY.pem`
             """)
         guard await officersExist() else { return }
-        logger.notice("the nation has officers now, so the HTTP API is served on \(network.url)")
+        logger.notice("the first user account exists, so the HTTP API is served on \(network.url)")
         do {
             try await serve()
         } catch {
             // The rest of the node works, so this error must not stop it.
-            logger.error("the HTTP API cannot be served on \(network.url) until the next start of the node: \(error)")
+            let warning: Sentence = """
+                The node cannot serve its network API at \(network.url): \(BindFailure(error).description). Fix the \
+                cause, and restart the node.
+                """
+            logger.error("\(warning.text)")
+            certificate.report(warning.text)
             try? await gracefulShutdown()
         }
     }
@@ -45,10 +55,17 @@ struct NetworkServer: Service {
     }
 
     private func serve() async throws {
+        let addresses = await HostLookup.shared.listenAddresses(for: network.host, isForNodes: false)
+        guard !addresses.isEmpty else { throw BindFailure.unknownHost }
+        let unbound = Atomic(addresses.count)
+        let bound: @Sendable () async -> Void = {
+            if unbound.subtract(1, ordering: .relaxed).newValue == 0 { await onBound() }
+        }
         try await withThrowingTaskGroup(of: Void.self) { group in
-            group.addTask { await network.tls?.watch(logger) }
+            if let tls = network.tls { group.addTask { await tls.watch(logger) } }
             defer { group.cancelAll() }
-            try await application.run()
+            for address in addresses { group.addTask { try await application(address, bound).run() } }
+            for _ in addresses { try await group.next() }
         }
     }
 }

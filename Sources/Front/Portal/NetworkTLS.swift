@@ -51,6 +51,11 @@ final class NetworkTLS: Sendable {
         self.files = files
         self.officers = officers
         self.clientAuthority = clientAuthority
+        for path in [files.chain, files.key.file, clientAuthority].compactMap(\.self) where access(path, R_OK) != 0 {
+            throw NodeError(
+                .invalid, "The network API cannot use the certificate \(path): \(String(cString: strerror(errno))).",
+                remedy: "Make the file readable for the node's OS user.", field: "http-cert")
+        }
         let stamps = Self.stamps(files, clientAuthority)
         do {
             let loaded = try Self.load(files, clientAuthority)
@@ -129,6 +134,9 @@ final class NetworkTLS: Sendable {
 
     /// First end in the warnings, in Unix seconds. It is 0 without a warning.
     var nearEnd: UInt64 { warnings.map(\.end).min() ?? 0 }
+
+    /// Certificate in use, in DER.
+    var served: [UInt8] { state.withLock { $0.loaded.certificate } }
 
     /// Certificate in use, if the operator gave it and two thirds of its life are over.
     var due: [UInt8]? {
@@ -229,9 +237,16 @@ extension CertificateFiles.Key {
 final class GivenCertificate: Sendable {
     private let tls = Mutex<NetworkTLS?>(nil)
 
-    func serve(_ tls: NetworkTLS?) {
+    /// Fault of the network API that lasts until the next start.
+    private let fault = Mutex<[String]>([])
+
+    func report(_ warning: String) { fault.withLock { $0 = [warning] } }
+
+    private var warnings: [String] { fault.withLock { $0 } + expiryWarnings.map(\.sentence) }
+
+    func serve(_ tls: NetworkTLS) {
         self.tls.withLock { $0 = tls }
-        HTTPSCertificate.shared.watch { (tls?.nearEnd ?? 0, tls?.due) }
+        HTTPSCertificate.shared.watch { (tls.nearEnd, tls.due, tls.served) }
     }
 
     /// Warnings about certificates that end soon.
@@ -242,13 +257,13 @@ final class GivenCertificate: Sendable {
 
     func completing(_ status: NodeStatusAnswer) -> NodeStatusAnswer {
         var status = status
-        status.warnings += expiryWarnings.map(\.sentence)
+        status.warnings = warnings + status.warnings
         return status
     }
 
     func completing(_ check: ClusterCheckAnswer) -> ClusterCheckAnswer {
         var check = check
-        check.warnings += expiryWarnings.map(\.sentence)
+        check.warnings = warnings + check.warnings
         return check
     }
 
@@ -257,7 +272,7 @@ final class GivenCertificate: Sendable {
         var desk = desk
         desk.lines = desk.lines.map { line in
             guard line.work == DeskAnswer.Work.warnings.rawValue else { return line }
-            let count = Int(clamping: line.count) + (line.isMore ? 1 : 0) + expiryWarnings.count
+            let count = Int(clamping: line.count) + (line.isMore ? 1 : 0) + warnings.count
             return DeskAnswer.Line(.warnings, count: count, since: line.since)
         }
         return desk

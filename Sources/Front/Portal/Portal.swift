@@ -50,7 +50,7 @@ package struct Portal: Service {
     package func run() async throws {
         let identity = node.identity
         let network = try Network(identity, access, officers: node.officers)
-        if access.certificate != nil || access.clientAuthorityFile != nil { answering.certificate.serve(network?.tls) }
+        if let tls = network?.tls { answering.certificate.serve(tls) }
         let socket = try SocketPath.prepare(directory: identity.directory)
         defer { SocketPath.remove(socket, directory: identity.directory) }
         // New files, including the socket, are closed to other users from their creation.
@@ -76,9 +76,7 @@ package struct Portal: Service {
             services.append(
                 NetworkServer(
                     network: network, officers: node.officers, mayOpen: opensNetwork, logger: logger,
-                    application: application(
-                        .hostname(network.host, port: network.port), server: server(of: network), network: network,
-                        onBound: bound)))
+                    certificate: answering.certificate, onBound: bound, application: listeners(of: network)))
         }
         // The default name is a description of the whole service by reflection, which delays the start.
         let named = services.map { ServiceGroupConfiguration.ServiceConfiguration(service: $0, serviceName: "http") }
@@ -93,12 +91,16 @@ package struct Portal: Service {
     /// Logs warnings about risks of the network address.
     private func warn(of network: Network) {
         if network.isNameless {
-            logger.warning(
+            let cause: Sentence = """
+                Browsers and programs refuse \(network.url), because the node's certificate has no host name.
                 """
-                clients cannot verify the node at \(network.url): its certificate contains no host name. At a node of \
-                the centre, give the name (esep node start --http-name HOST). At a territory, give a certificate with \
-                the name (esep node start --http-cert PEM --http-key PEM); `esep cert issue` makes one
-                """)
+            let atCentre: Sentence = "Start the node with `--http-name HOST`."
+            let atTerritory: Sentence = """
+                Run `esep cert issue` at the centre, and start this node with `--http-cert` and `--http-key`.
+                """
+            let warning = cause.text + " " + (answering.isTerritory ? atTerritory : atCentre).text
+            logger.warning("\(warning)")
+            answering.certificate.report(warning)
         }
         if network.isLocal, access.routes == .all, !network.requiresCertificates, !node.officers.areRequired {
             logger.warning(
@@ -106,6 +108,18 @@ package struct Portal: Service {
                 every program on this machine can read and change records at \(network.url). To open only the \
                 catalogue, the API description and the status: esep node start --http-routes public
                 """)
+        }
+    }
+
+    /// Returns a function that creates the server of one IP address. All servers share their pages and limits.
+    private func listeners(of network: Network)
+        -> @Sendable (String, @escaping @Sendable () async -> Void) -> any Service
+    {
+        let shared = application(.hostname(network.host), server: server(of: network), network: network) {}
+        return { ip, onBound in
+            var listener = shared
+            (listener.address, listener.onBound) = (.hostname(ip, port: network.port), onBound)
+            return listener
         }
     }
 
@@ -127,7 +141,7 @@ package struct Portal: Service {
     private func application(
         _ address: BindAddress, server: HTTPServerBuilder, network: Network?,
         onBound: @escaping @Sendable () async -> Void
-    ) -> some Service {
+    ) -> HTTPListener {
         let doorkeeper = Doorkeeper(
             isLocal: network?.isLocal ?? false, routes: network == nil ? .all : access.routes,
             requiresCertificates: access.clientAuthorityFile != nil, webServer: access.webServer)
@@ -139,11 +153,7 @@ package struct Portal: Service {
         return HTTPListener(
             responder: Responder(
                 node: node, answering: answering, isOperator: network == nil, doorkeeper: doorkeeper, pages: pages),
-            server: server,
-            configuration: .init(
-                address: address,
-                availableConnectionsDelegate: MaximumAvailableConnections(
-                    OpenFileLimit.current.requests(atMost: Limits.connections))),
+            server: server, address: address,
             onBound: onBound, logger: logger)
     }
 }

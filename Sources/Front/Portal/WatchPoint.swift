@@ -27,7 +27,7 @@ extension Responder {
     ) async throws(ProblemAnswer) -> Reply {
         switch point {
         case .alive: return Self.probe(node.condition.isAlive, "alive", else: "stuck")
-        case .ready: return Self.probe(node.condition.hindrance == nil, "ready", else: "unready")
+        case .ready: return Self.probe(node.condition.outage == nil, "ready", else: "unready")
         case .metrics:
             guard !isOperator, !Peer.isLocal(context.channel) else { return try await answering.metrics(for: nil) }
             let call = ServiceCall(.showNode, caller: Caller(officer: ""))

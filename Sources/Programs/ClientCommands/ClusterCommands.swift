@@ -145,7 +145,7 @@ struct ClusterCheckCommand: Command {
         if json {
             Console.say(check.json)
         } else {
-            for refusal in check.refusedLogs { Console.say("CRITICAL: \(refusal)") }
+            for problem in check.critical { Console.say("CRITICAL: \(problem)") }
             for failure in check.failures { Console.say(failure) }
             var table = Table(.text("restart now?"), .text("node"), .number("highest level"), .text("why"))
             for verdict in check.verdicts {
@@ -165,7 +165,7 @@ struct ClusterCheckCommand: Command {
                 "\(check.leader) leads; voters connected: \(check.live), needed for a quorum: \(check.quorum), "
                     + "can still fail: \(check.spare)")
             if let arrivals = check.arrivals { Console.say(arrivals) }
-            for warning in check.warnings { Console.say("warning: \(warning)") }
+            for warning in check.otherWarnings { Console.say("warning: \(warning)") }
             for setting in check.lenientSettings { Console.say("setting: \(setting)") }
         }
         if check.verdicts.contains(where: { !$0.isSafe }) { throw ExitCode(1) }

@@ -1,4 +1,5 @@
 import Contract
+import CoreFoundation
 import Foundation
 import Terminal
 

@@ -56,7 +56,7 @@ extension PluginResult {
     package init(_ node: NodeStatusAnswer) {
         let health = node.health
         let reason = health?.hindrance ?? node.reason
-        var concerns = node.warnings
+        var concerns: [String] = []
         if reason.isEmpty, let fault = node.partner?.reason, !fault.isEmpty {
             concerns.append("No second copy: \(fault).")
         }
@@ -76,15 +76,15 @@ extension PluginResult {
             (text: "No connection to \(LineFaultText.place(fault)): \(fault.reason).", isConcern: fault.needsOperator)
         }
         concerns += faults.filter(\.isConcern).map(\.text)
-        if !reason.isEmpty, let next = node.seating?.next, !next.isEmpty { concerns.append(next) }
-        let state: State =
-            if node.state == "starting" { .warning } else if !reason.isEmpty { .critical } else {
-                concerns.isEmpty ? .ok : .warning
-            }
-        let first = reason.isEmpty ? "\(node.name) is \(node.state)" : reason
-        let disconnected = faults.map(\.text)
-        let notes = disconnected + concerns.filter { !disconnected.contains($0) }
-        let text = ([first.hasSuffix(".") ? first : first + "."] + notes).joined(separator: " ")
+        concerns += node.warnings.filter { $0 != reason }
+        // The alert rules rate the same problems as critical.
+        var critical = reason.isEmpty ? [] : [reason.hasSuffix(".") ? reason : reason + "."]
+        if !reason.isEmpty, let next = node.seating?.next, !next.isEmpty { critical.append(next) }
+        if node.damage != nil { critical.append("A database is damaged.") }
+        if node.unreadRecords ?? 0 > 0 { critical.append("Some records cannot be decrypted.") }
+        let state: State = if !critical.isEmpty { .critical } else { concerns.isEmpty ? .ok : .warning }
+        let first = critical.isEmpty ? ["\(node.name) is \(node.state)."] : critical
+        let text = (first + concerns + faults.filter { !$0.isConcern }.map(\.text)).joined(separator: " ")
         self.init(
             "NODE", state, text,
             figures: [
@@ -98,14 +98,14 @@ extension PluginResult {
     /// Judges the state of the centre's group.
     package init(_ check: ClusterCheckAnswer) {
         let state: State =
-            if check.live < check.quorum || !check.refusedLogs.isEmpty { .critical } else {
+            if check.live < check.quorum || !check.critical.isEmpty { .critical } else {
                 check.spare == 0 || !check.warnings.isEmpty ? .warning : .ok
             }
         let text = "\(check.leader) leads, \(check.live) voters connected, quorum \(check.quorum)."
         let failures = check.failures.map { $0.hasSuffix(".") ? $0 : $0 + "." }
         let summary: [String] = [text, check.arrivals].compactMap(\.self)
         self.init(
-            "CENTRE", state, (check.refusedLogs + failures + summary + check.warnings).joined(separator: " "),
+            "CENTRE", state, (check.critical + failures + summary + check.otherWarnings).joined(separator: " "),
             figures: ["live=\(check.live)", "quorum=\(check.quorum)", "tolerated=\(check.spare)"])
     }
 }

@@ -2,6 +2,7 @@ import Law
 import Records
 import Roles
 import Storage
+import StoreBase
 import Uplink
 import Wire
 
@@ -160,10 +161,12 @@ struct NumberLedger: CentreDuty {
         for number in given where number != free { try keepFormer(number, of: entry.at, anchor) }
         if let free { return free }
         if let territory = apply.authors[entry.at.author]?.territory, apply.hasDownlink(territory) {
-            let text =
-                "entry \(entry.at.index) was told number \(ConfirmedNumber(first).text), which another has now"
+            var notice = RenumberingNotice(index: entry.at.index, formerNumber: ConfirmedNumber(first).text)
+            if apply.level >= .seventh {
+                (notice.author, notice.milliseconds) = (entry.at.author.number, apply.leaderMilliseconds)
+            }
             try apply.downlinks.send(
-                DownlinkItem.notice(Notice(code: "renumbered", text: text)).encoded(), to: territory)
+                DownlinkItem.notice(Notice(code: RenumberingNotice.code, text: notice.text)).encoded(), to: territory)
         }
         return nil
     }

@@ -134,6 +134,9 @@ struct DeferredTasks: CentreDuty {
 }
 
 extension CentreStore {
+    /// True while the tables have the persons of a release below 4, so that national queries are refused.
+    package func isDerivingPersons() throws(StorageError) -> Bool { try file.read { try !PersonRules.areInForce($0) } }
+
     /// Returns how far the derivation by new rules is, in percent; nil if there is none. If a raise also changes who is
     /// who, the first half is for the persons.
     ///

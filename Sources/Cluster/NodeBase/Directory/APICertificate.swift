@@ -11,6 +11,8 @@ package import Transport
 /// trust it first.
 package final class APICertificate: Sendable {
     package let path: String
+    /// Names from which the limited CA is derived; empty if the operator gave no names.
+    package let authorityNames: [String]
     private let directory: NodeDirectory
     private let hosts: [HostName]
     private let web: WebAuthority
@@ -21,8 +23,7 @@ package final class APICertificate: Sendable {
 
     /// Signs a certificate unless the node has one with the same names.
     ///
-    /// - Parameter names: names that the operator gave. The host of the API's address is added. Nil if the operator
-    ///   gave a certificate.
+    /// - Parameter names: names that the operator gave. Nil if the operator gave a certificate.
     /// - Returns: nil if clients need no certificate, because only this machine can reach the API, or if no name is
     ///   known.
     package static func make(
@@ -30,17 +31,20 @@ package final class APICertificate: Sendable {
     ) throws(NodeError) -> APICertificate? {
         // A node without the group's keys cannot sign. It restarts when the keys arrive.
         guard let names, !files.awaitsKeys else { return nil }
-        let hosts = try hosts(names, address: files.configuration.http)
+        let signing = ServerCertificates(authority, files.configuration)
+        let chosen = try files.configuration.certificateNames(given: names)
+        let hosts = try signing.isLimited ? chosen.certificate : hosts(names, address: files.configuration.http)
         guard !hosts.isEmpty else { return nil }
         let web: WebAuthority
         let limited: WebAuthority
         do throws(TransportError) {
-            web = try ServerCertificates(authority, files.configuration).signer(for: hosts)
-            limited = try WebAuthority(of: authority, limitedTo: hosts)
+            web = try signing.signer(for: chosen.authority)
+            limited = try WebAuthority(of: authority, limitedTo: chosen.authority)
         } catch {
             throw NodeError(.inner, "The authority of the web addresses could not be made: \(error).")
         }
-        let certificate = try APICertificate(files.directory, hosts, web, node, logger)
+        let shared = names.isEmpty ? [] : chosen.authority.map(\.description)
+        let certificate = try APICertificate(files.directory, hosts, shared, web, node, logger)
         do {
             try publish(limited.signer, files.directory)
         } catch {
@@ -65,14 +69,20 @@ package final class APICertificate: Sendable {
     /// Returns the names that the operator gave at this start or at an earlier one, and stores new ones for later
     /// starts. Returns nil if the operator gave a certificate.
     ///
-    /// - Parameter given: as in `OpenOptions.httpNames`. An empty text removes the stored names.
-    package static func names(_ given: [String]?, _ files: OpenedFiles) throws(NodeError) -> [String]? {
+    /// - Parameter given: as in `OpenOptions.httpNames`. An empty text removes the stored names and CAs, and
+    ///   makes the other texts the exact names of the CA.
+    package static func names(_ given: [String]?, _ files: inout OpenedFiles) throws(NodeError) -> [String]? {
         guard let given else { return nil }
         guard !given.isEmpty else { return files.configuration.httpNames ?? [] }
         let names = given.filter { !$0.isEmpty }
         // Names that cannot be used would keep the node from every later start.
         _ = try hosts(names, address: files.configuration.http)
-        _ = try change(files, field: "http-name") { $0.httpNames = names.isEmpty ? nil : names }
+        files.configuration = try change(files, field: "http-name") { configuration in
+            configuration.keepWebAuthority()
+            configuration.httpNames = names.isEmpty ? nil : names
+            if given.contains("") { configuration.httpAuthorityNames = names.isEmpty ? nil : [names] }
+            configuration.keepWebAuthority()
+        }
         return names
     }
 
@@ -89,11 +99,12 @@ package final class APICertificate: Sendable {
     }
 
     private init(
-        _ directory: NodeDirectory, _ hosts: [HostName], _ web: WebAuthority, _ node: Transport.Identity,
-        _ logger: Logger
+        _ directory: NodeDirectory, _ hosts: [HostName], _ authorityNames: [String], _ web: WebAuthority,
+        _ node: Transport.Identity, _ logger: Logger
     ) throws(NodeError) {
         (self.directory, self.hosts, self.web, self.node, self.logger) = (directory, hosts, web, node, logger)
         path = directory.apiCertificate
+        self.authorityNames = authorityNames
         let held = Self.held(directory, web.signer)
         let former = held?.hosts == Set(hosts) ? held?.life : nil
         life = Mutex(former)

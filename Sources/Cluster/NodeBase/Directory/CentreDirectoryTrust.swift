@@ -131,7 +131,8 @@ package struct CentreDirectoryTrust {
             .refused,
             what + "After the copy was made, the node may have acknowledged entries that are missing here, so it must "
                 + "not vote again. It was not started, and nothing was changed.",
-            remedy: "The other nodes continue to work. Replace this one by a new node, which gets their data:\n"
+            remedy: "If the other members have no quorum, run `esep centre recover plan`. "
+                + "If they still work, replace this one by a new node, which gets their data:\n"
                 + Sentence(replacement(voters).commands) + move)
     }
 }

@@ -1,5 +1,6 @@
+package import Contract
 import Glibc
-import Transport
+package import Transport
 
 /// Parser of `HOST:PORT`. An IPv6 host is written in brackets.
 package enum HostAndPort {
@@ -22,19 +23,24 @@ package enum HostAndPort {
 
     /// Returns the address that other nodes get for a node that listens at `listen`. The name of the machine replaces a
     /// wildcard, at which every other node would reach itself.
-    package static func announced(_ listen: String, machine: @autoclosure () -> String = machineName) -> String {
+    package static func announced(_ listen: String, machine: @autoclosure () -> String = HostName.machine) -> String {
         guard let (host, port) = parse(listen), isWildcard(host) else { return listen }
         return "\(machine()):\(port)"
-    }
-
-    package static var machineName: String {
-        var name = [CChar](repeating: 0, count: 256)
-        guard gethostname(&name, name.count - 1) == 0, name[0] != 0 else { return "localhost" }
-        return String(decoding: name.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self)
     }
 
     /// The resolver also reads short forms such as `0`, and IPv4 inside IPv6.
     private static func isWildcard(_ host: String) -> Bool {
         host.allSatisfy { "0.:".contains($0) } || HostName(host) == HostName("::ffff:0.0.0.0")
+    }
+}
+
+extension BindFailure {
+    package var remedy: Sentence {
+        switch self {
+        case .inUse: "Stop the program that uses the port."
+        case .foreignAddress, .other: "Check the network settings of this machine."
+        case .forbiddenPort: "A port below 1024 needs the capability CAP_NET_BIND_SERVICE."
+        case .unknownHost: "Check the name and the name servers."
+        }
     }
 }

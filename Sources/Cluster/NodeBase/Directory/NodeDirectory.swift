@@ -134,6 +134,8 @@ package struct NodeConfiguration: Codable, Sendable, Equatable {
     package var httpRoutes: String?
     /// Names for the certificate of the network API, as the operator gave them. Only at the centre.
     package var httpNames: [String]?
+    /// Names of the CAs that this member has used or inherited, the oldest first (`CertificateNames`).
+    package var httpAuthorityNames: [[String]]?
     /// Authority that signs for the network API, as the operator chose it. Absent means the limited one, except in
     /// clusters that release 3.0 or an earlier one made. Only at the centre.
     package var httpAuthority: SigningAuthority?

@@ -5,8 +5,8 @@ import Roles
 /// Condition of a node for probes. A node knows it without waiting for a turn, so a probe gets an answer while the disk
 /// hangs.
 package struct NodeCondition: Hashable, Sendable {
-    /// Reason why a territory's node cannot register documents, or a node of the centre cannot answer. Nil if it can.
-    package var hindrance: String?
+    /// Nil if the node is ready.
+    package var outage: Outage?
     /// False if the node's turns stand still, so that only a restart can help.
     package var isAlive: Bool = true
     /// Disks that have every number given so far: 2, or 1 while the partner is away or behind. Nil without a partner.
@@ -15,13 +15,23 @@ package struct NodeCondition: Hashable, Sendable {
     /// True while a territory's node has not received all records of its territory.
     package var lacksRecords = false
 
-    package init(hindrance: String? = nil, isAlive: Bool = true) {
-        self.hindrance = hindrance
+    package init(outage: Outage? = nil, isAlive: Bool = true) {
+        self.outage = outage
         self.isAlive = isAlive
     }
 }
 
 extension Unavailability {
+    package var outage: Outage {
+        switch self {
+        case .diskFull: Outage(.fullDisk, sentence)
+        case .starting: Outage(.starting, sentence)
+        case .indexing: Outage(.indexing, sentence)
+        case .recoveringNumbers: Outage(.awaitingTerritories, sentence)
+        case .readOnly, .exhausted, .indefinite, .busy: Outage(.readOnlyLog, sentence)
+        }
+    }
+
     /// Reason as a sentence of the node's status.
     package var sentence: String {
         switch self {
@@ -43,7 +53,7 @@ extension HealthAnswer {
             return (size as? NSNumber)?.uint64Value ?? 0
         }
         self.init(
-            hindrance: condition.hindrance, clockAheadMilliseconds: nil, openFiles: UInt64(descriptors ?? 0),
+            hindrance: condition.outage?.reason, clockAheadMilliseconds: nil, openFiles: UInt64(descriptors ?? 0),
             openFilesMost: UInt64(OpenFileLimit.current.total), logBytes: logs.reduce(0, +))
     }
 }

@@ -24,9 +24,9 @@ package final class TurnWatch: Sendable {
     package var isDead: Bool { standstill >= Self.dead }
 
     /// Reason why the node cannot work now; nil while its turns move.
-    package var hindrance: String? {
+    package var outage: Outage? {
         let standstill = standstill
         guard standstill >= Self.hanging else { return nil }
-        return "The node has waited for its disk for \(standstill.components.seconds) seconds."
+        return Outage(.hungDisk, "The node has waited for its disk for \(standstill.components.seconds) seconds.")
     }
 }

@@ -120,11 +120,9 @@ package struct CentreMember {
             }
         } catch {
             throw NodeError(
-                .conflict, "The node cannot listen at \(address): \(error)",
-                remedy: """
-                    Stop the program that uses the port, or give the node another address: `esep node address \
-                    HOST:PORT --data \(files.directory.root.path)`.
-                    """,
+                .conflict, "The node cannot listen at \(address): \(error.bindFailure.description).",
+                remedy: error.bindFailure.remedy
+                    + " To use another address, run `esep node address HOST:PORT --data \(files.directory.root.path)`.",
                 field: "listen")
         }
     }

@@ -27,6 +27,8 @@ package struct Joining {
     let epochs: BundleEpochs
     let lead: GroupLead
     let logger: Logger
+    /// Names of the CA for HTTPS, which a new member inherits.
+    let webAuthorityNames: [String]
     /// Throws if the officer who issued a token has been disabled since.
     let requireIssuer: @Sendable (StoredToken, _ hash: [UInt8]) throws -> Void
     /// Returns the names of a territory's nodes.
@@ -39,7 +41,7 @@ package struct Joining {
     package init(
         files: OpenedFiles, own: OwnCertificate, authority: Authority, store: CentreStore, node: CentreNode,
         acts: CentreActs, peers: Peers, keys: CentreKeys, addresses: GroupAddresses, epochs: BundleEpochs,
-        lead: GroupLead, logger: Logger,
+        lead: GroupLead, logger: Logger, webAuthorityNames: [String],
         requireIssuer: @escaping @Sendable (StoredToken, _ hash: [UInt8]) throws -> Void,
         nodesOfTerritory: @escaping @Sendable (String) throws -> (all: [String], connected: [String]),
         spreadSeed: @escaping @Sendable (Secret, _ hash: [UInt8]) async throws -> SeedName?,
@@ -57,6 +59,7 @@ package struct Joining {
         self.epochs = epochs
         self.lead = lead
         self.logger = logger
+        self.webAuthorityNames = webAuthorityNames
         self.requireIssuer = requireIssuer
         self.nodesOfTerritory = nodesOfTerritory
         self.spreadSeed = spreadSeed
@@ -125,7 +128,9 @@ package struct Joining {
         try requireIssuer(token, hash)
         let user = try repeatedUser(of: token, hash, request)
         guard token.role == "centre" else { return try await seat(request, hash, token, repeating: user) }
-        return try await seatCentre(request, hash, repeating: user)
+        let joined = try await seatCentre(request, hash, repeating: user)
+        guard greeting.level >= .seventh, !webAuthorityNames.isEmpty else { return joined }
+        return [.uplink(.answer(number: 1, bytes: Array(webAuthorityNames.joined(separator: " ").utf8)))] + joined
     }
 
     /// Time after the end of a token in which its node can ask again for an answer that it has lost.

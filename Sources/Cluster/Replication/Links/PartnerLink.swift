@@ -90,8 +90,8 @@ package final class PartnerLink: Sendable {
                 await serve(listener)
             } catch {
                 let sentence =
-                    "The node cannot listen for its partner at \(address). Stop the program that uses the port, or "
-                    + "give another address: `esep node address HOST:PORT`."
+                    "The node cannot listen for its partner at \(address). " + error.bindFailure.remedy.text
+                    + " To use another address, run `esep node address HOST:PORT`."
                 if warning == nil { logger.warning("\(sentence)", metadata: ["reason": "\(error)"]) }
                 portFault.withLock { $0 = sentence }
             }

@@ -17,7 +17,7 @@ struct ClusterMembers: Page {
         let rows: [HTML] = members.map { member in
             row(member, verdicts[member.name], visit)
         }
-        let warnings = check.warnings.map { ClusterWords.warning($0, visit) }
+        let warnings = (check.critical + check.otherWarnings).map { ClusterWords.warning($0, visit) }
         let columns = [CommonWords.node, Self.address, CommonWords.state, Self.behind, Self.restart]
         let table = LookText.table(visit(Self.title), columns, rows, visit)
         let content: HTML = """

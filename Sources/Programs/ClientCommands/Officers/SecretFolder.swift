@@ -1,4 +1,5 @@
 package import Contract
+import CoreFoundation
 import Foundation
 import Terminal
 
@@ -47,6 +48,8 @@ package struct SecretFolder {
         unlink(temporary)
         let descriptor = open(temporary, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
         guard descriptor >= 0 else { return String(cString: strerror(errno)) }
+        // Certificates are public, and a service must be able to read their copies.
+        if ["/cert.pem", "/authority.pem"].contains(where: path.hasSuffix) { fchmod(descriptor, 0o644) }
         defer {
             close(descriptor)
             unlink(temporary)

@@ -64,6 +64,8 @@ struct NodeStart: Command {
             """,
             valueName: "host"))
     var httpName: [String] = []
+    @Flag(help: "Derive the CA from exactly the --http-name values. By default, a member keeps the CA that it has.")
+    var httpExactNames = false
     @Option(
         help: ArgumentHelp(
             """
@@ -116,6 +118,9 @@ struct NodeStart: Command {
         guard httpName.isEmpty || httpCert == nil else {
             throw ValidationError("Give --http-name or --http-cert: a certificate already contains its names.")
         }
+        guard !httpExactNames || !httpName.isEmpty else {
+            throw ValidationError("--http-exact-names needs --http-name.")
+        }
         try checkLevel(highestLevel)
         guard (1...2).contains(copies) else { throw ValidationError("--copies is 1 or 2.") }
         guard Logger.Level(rawValue: logLevel) != nil else {
@@ -145,7 +150,7 @@ struct NodeStart: Command {
         let node = try await Wiring.house.open(
             OpenOptions(
                 directory: absolute(data), secretFile: secretFile.map(absolute), peer: peer,
-                httpNames: httpCert == nil ? httpName : nil,
+                httpNames: httpCert == nil ? (httpExactNames ? [""] : []) + httpName : nil,
                 httpAuthority: httpAuthority.flatMap { SigningAuthority(rawValue: $0) }, highestLevel: highestLevel,
                 doesOwnWork: !holdWork, copies: copies))
         let identity = node.identity

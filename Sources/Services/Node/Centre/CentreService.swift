@@ -49,6 +49,7 @@ final class CentreService: SignalledNode {
     let states = StateWatch()
     private let listening = Milestone()
     let accountsCheck = AccountsCheck()
+    private let storedOutage = StoredOutage()
     let addresses: GroupAddresses
     let desk: BundleStore
     let signIns: SignIns
@@ -144,6 +145,7 @@ final class CentreService: SignalledNode {
             }
         }
         wiring.connect(self)
+        storedOutage.refresh(store)
         do {
             try files.directory.write([], to: files.directory.storeMark)
         } catch {
@@ -169,6 +171,7 @@ final class CentreService: SignalledNode {
                 startAdministration(in: &group)
                 startLegalDuties(in: &group)
                 group.addTask { await questions.answerQuestions() }
+                group.addTask { await self.storedOutage.watch(self.store, self.node) }
                 group.addTask { await self.jumps.watch(self.logger) { self.restart.reopen() } }
                 group.addTask { try await self.stopping.wait() }
                 // Every end must close the listener, because the task that watches the listener waits for that.
@@ -268,6 +271,7 @@ extension CentreService {
         Joining(
             files: files, own: own, authority: authority, store: store, node: node, acts: acts, peers: peers,
             keys: keys, addresses: addresses, epochs: epochs, lead: lead, logger: logger,
+            webAuthorityNames: api?.authorityNames ?? [],
             requireIssuer: { try self.tokens.requireIssuer(of: $0, hash: $1) },
             nodesOfTerritory: { try self.overview.nodes(of: $0) },
             spreadSeed: { try await self.seats.spread($0, secret: $1) },
@@ -332,10 +336,15 @@ extension CentreService {
             store: store, node: node, acts: acts, peers: peers, copies: copies.sender, overview: overview,
             decisions: decisions, secrets: secrets,
             warnings: {
-                self.members.theftWarnings + self.expiryWarnings.map(\.sentence) + self.approvals.warnings
-                    + self.status.dataWarnings
+                self.status.dataWarnings + self.members.theftWarnings + self.approvals.warnings
+                    + self.expiryWarnings.map(\.sentence)
             },
-            difference: { self.repair.difference(of: $0) })
+            difference: { self.repair.difference(of: $0) }, outage: { self.status.currentOutage },
+            certificate: { self.servedCertificate })
+    }
+
+    private var servedCertificate: MemberCertificate {
+        MemberCertificate(own: files.configuration.name, authorityNames: api?.authorityNames ?? [])
     }
 
     var seats: SeatAssignment {
@@ -378,16 +387,14 @@ extension CentreService {
 
     private var questions: NodeQuestions {
         NodeQuestions(
-            node: node, signIns: signIns, heads: heads, nodeReports: nodeReports, followerReads: followerReads
-        ) {
-            self.answerer.withLock { $0 }?.call
-        }
+            node: node, signIns: signIns, heads: heads, nodeReports: nodeReports, followerReads: followerReads,
+            certificate: { self.servedCertificate }, answerer: { self.answerer.withLock { $0 }?.call })
     }
 
     var status: CentreStatus {
         CentreStatus(
             files: files, own: own, store: store, node: node, peers: peers, lead: lead, outside: outside,
-            repair: repair, signIns: signIns, started: started)
+            repair: repair, signIns: signIns, stored: storedOutage, started: started)
     }
 }
 

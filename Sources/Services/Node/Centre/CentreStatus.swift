@@ -23,25 +23,47 @@ struct CentreStatus {
     let outside: OutsideNodes
     let repair: StoreRepair
     let signIns: SignIns
+    let stored: StoredOutage
     let started: ContinuousClock.Instant
 
     private var replica: ReplicaID { peers.own.replica }
 
     var condition: NodeCondition {
-        NodeCondition(hindrance: node.watch.hindrance ?? hindrance, isAlive: !node.watch.isDead)
+        NodeCondition(outage: .worst(of: ownOutages + [leaderOutage]), isAlive: !node.watch.isDead)
     }
 
-    /// Reason why this node can neither answer a national question nor forward it to the leader.
-    private var hindrance: String? {
+    /// Reason why a leader that a quorum has just confirmed refuses national requests.
+    var currentOutage: String? {
+        stored.refresh(store)
+        return Outage.worst(of: ownOutages)?.reason
+    }
+
+    private var ownOutages: [Outage?] {
         let published = node.published
-        if files.awaitsKeys { return "The node is not a member of the group yet." }
-        if published.isWaitingForSpace { return Unavailability.diskFull.sentence }
-        if let lack = store.index.lack { return lack }
-        guard let leader = published.standing?.leader else { return "The centre has no leader." }
-        if leader == replica {
-            return lead.isOpen ? nil : "The node leads, but has not applied all earlier entries yet."
+        return [
+            node.watch.outage, stored.value, published.isWaitingForSpace ? Unavailability.diskFull.outage : nil,
+            published.clockFault.map { Outage(.wrongClock, "This node does not lead: \($0).") },
+            files.awaitsKeys ? notMember : nil, store.index.lack.map { Outage(.indexing, $0) },
+        ]
+    }
+
+    private var notMember: Outage {
+        Outage(
+            .notMember,
+            "The node has joined, but is not a member of the group yet. "
+                + "Add it: `esep centre member add \(files.configuration.name)`.")
+    }
+
+    /// Reason why this node can neither serve a national request nor forward it to the leader.
+    private var leaderOutage: Outage? {
+        guard let leader = node.published.standing?.leader else {
+            return Outage(.noLeader, "The centre has no leader.")
         }
-        return peers.lastState(of: leader) == nil ? "The node has no connection to the centre's leader." : nil
+        if leader == replica {
+            return lead.isOpen ? nil : Outage(.starting, "The node leads, but has not applied all earlier entries yet.")
+        }
+        guard peers.lastState(of: leader) == nil else { return nil }
+        return Outage(.noLeader, "The node has no connection to the centre's leader.")
     }
 
     private var health: HealthAnswer {
@@ -130,14 +152,8 @@ struct CentreStatus {
         status.add(atCentre: try NodeError.translated(store.unread.list()))
         status.level = UInt64(store.levelInForce.current.number)
         status.derivedPercent = try NodeError.translating { () throws(StorageError) in try store.derivedPercent() }
-        if node.published.isWaitingForSpace { status.readOnly("The disk is full.") }
-        if let fault = node.published.clockFault { status.readOnly("This node does not lead: \(fault).") }
-        if files.awaitsKeys {
-            status.state = "starting"
-            status.reason =
-                "The node has joined, but is not a member of the group yet. "
-                + "Add it: `esep centre member add \(files.configuration.name)`."
-        }
+        stored.refresh(store)
+        status.report(condition.outage)
         return status
     }
 }

@@ -45,7 +45,10 @@ extension LocalNodeFactory {
                 if let listen = change.listen { configuration.listen = listen }
                 if let partner = change.partner { configuration.partner = partner.isEmpty ? nil : partner }
                 try Self.checkPartner(configuration)
-                if let http = change.http { configuration.http = http }
+                if let http = change.http {
+                    configuration.keepWebAuthority()
+                    configuration.http = http
+                }
                 if let centre = change.centre { configuration.move(centreTo: centre) }
             }
         } catch let error as NodeError {

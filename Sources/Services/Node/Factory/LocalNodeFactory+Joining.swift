@@ -109,6 +109,7 @@ extension LocalNodeFactory {
         configuration.centre = options.peers ?? answer.peers.map(\.address)
         configuration.catalogueLevel = answer.catalogue.first
         if token.role == .centre { configuration.awaitsKeys = true }
+        configuration.httpAuthorityNames = extras.webAuthorityNames.map { [$0] }
         if token.role == .territory { configuration.joinedLevel = extras.level.number }
         if extras.keys != nil, !answer.formers.isEmpty { configuration.formers = answer.formers }
         let omitted = answer.others + (extras.keys == nil ? answer.formers : [])
@@ -195,6 +196,8 @@ extension LocalNodeFactory {
         var level: Level
         var keys: KeyringCopy?
         var bundleKey: BundleKey?
+        /// Names of the CA that the clients of the centre trust.
+        var webAuthorityNames: [String]?
 
         /// True if the keys of the territory's logs follow the answer.
         func awaitsKeys(of answer: JoinAnswer, _ request: JoinRequest) -> Bool {
@@ -271,6 +274,10 @@ extension LocalNodeFactory {
         connection.post(.join(request), .control)
         var messages = connection.messages.makeAsyncIterator()
         var first = try await messages.next()
+        if case .uplink(.answer(_, let names))? = first {
+            extras.webAuthorityNames = String(decoding: names, as: UTF8.self).split(separator: " ").map(String.init)
+            first = try await messages.next()
+        }
         if case .bundleKey(let key)? = first {
             extras.bundleKey = key
             first = try await messages.next()

@@ -89,7 +89,7 @@ package struct LocalNodeFactory: Sendable {
             logger.error("the node's private key stays in clear in \(files.directory.clearKey): \(error)")
         }
         try NodeError.translated(JoinAttempt.forget(in: files.keyring))
-        if let warning = SQLiteRelease.warning { logger.info("\(warning)") }
+        if let warning = SQLiteRelease.warning { logger.debug("\(warning)") }
         if FileSystem(of: files.directory.root.path).copiesOnWrite { logger.warning("\(Self.copyOnWriteWarning)") }
         let catalogue = try Self.catalogue()
         switch files.configuration.role {
@@ -98,7 +98,7 @@ package struct LocalNodeFactory: Sendable {
                 files, catalogue: catalogue, peer: options.peer, copies: options.copies, logger: logger)
         case .centre:
             if let authority = options.httpAuthority { try APICertificate.choose(authority, &files) }
-            let names = try APICertificate.names(options.httpNames, files)
+            let names = try APICertificate.names(options.httpNames, &files)
             return try CentreService(files, catalogue: catalogue, httpNames: names, logger: logger)
         }
     }

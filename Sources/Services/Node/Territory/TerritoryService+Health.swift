@@ -7,9 +7,11 @@ import Synchronization
 
 extension TerritoryService {
     var condition: NodeCondition {
-        let stop = node.registrationStop.withLock { $0 }?.sentence
-        var condition = NodeCondition(
-            hindrance: node.watch.hindrance ?? node.index.lack ?? stop, isAlive: !node.watch.isDead)
+        let outages = [
+            node.watch.outage, node.index.lack.map { Outage(.indexing, $0) },
+            node.registrationStop.withLock { $0 }?.outage,
+        ]
+        var condition = NodeCondition(outage: .worst(of: outages), isAlive: !node.watch.isDead)
         condition.copies = node.partner?.copies
         condition.lacksRecords = lacksRecords
         return condition

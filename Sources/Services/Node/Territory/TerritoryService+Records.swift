@@ -52,6 +52,7 @@ extension TerritoryService {
         answer.references = try references(of: shown[0])
         answer.formerNumbers = try NodeError.translated(
             node.store.formerNumbers(of: record.documents.map(\.at)).filter { $0 != answer.number })
+        answer.formerNumbers += try replacedNumbers(of: record).filter { !answer.formerNumbers.contains($0) }
         return answer
     }
 

@@ -42,6 +42,7 @@ extension TerritoryService {
         status.seating = try await seating()
         status.warnings += [HeadWitness.refusal(files.directory)].compactMap(\.self) + signIns.warnings
         status.add(inShard: try unread(last: standing.state.last), aside: node.moving.unread)
+        status.warnings = try renumberingWarnings() + status.warnings
         if let reason = standing.logRefusal {
             let warning: Sentence = """
                 The centre refuses the log of this node: \(reason). Cards are still registered, but do not reach the \
@@ -58,10 +59,7 @@ extension TerritoryService {
         }
         status.warnings += [partnerLink?.warning].compactMap(\.self)
         status.refusedMessages = partnerLink?.refusedCount ?? 0
-        if let stop = standing.registrationStop {
-            status.readOnly(stop.sentence)
-            if [.starting, .indexing].contains(stop) { status.state = "starting" }
-        }
+        status.report(.worst(of: [condition.outage, standing.registrationStop?.outage]))
         return status
     }
 
@@ -153,11 +151,6 @@ extension NodeStatusAnswer {
         warnings = own.warnings + [files.directory.secretWarning].compactMap(\.self)
         highestLevel = UInt64(level.highest.number)
         add(LastBackup.load(files.directory), files)
-    }
-
-    mutating func readOnly(_ reason: String) {
-        state = "read-only"
-        self.reason = reason
     }
 }
 

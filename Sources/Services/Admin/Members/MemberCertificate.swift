@@ -1,0 +1,56 @@
+package import Consensus
+import Contract
+import NodeBase
+package import Replication
+import Transport
+
+/// Issuer of the HTTPS certificate that a member serves. The leader compares those of all members.
+package struct MemberCertificate: PlainAnswer {
+    package var member: String
+    /// Distinguished name; empty if the member serves no HTTPS.
+    package var issuer: String
+    /// Names of the CA; empty unless the member signs its own certificate for names that the operator gave.
+    package var authorityNames: [String]
+
+    /// Request of the leader. A member of an earlier release responds with an error, and is not compared.
+    package static let question = Array("https-certificate\n".utf8)
+
+    package init(member: String, issuer: String, authorityNames: [String]) {
+        (self.member, self.issuer, self.authorityNames) = (member, issuer, authorityNames)
+    }
+
+    /// Describes the certificate of this process.
+    package init(own member: String, authorityNames: [String]) {
+        let issuer = HTTPSCertificate.shared.served.flatMap(HostCertificate.issuer(ofDER:))
+        self.init(member: member, issuer: issuer ?? "", authorityNames: authorityNames)
+    }
+
+    /// Returns the certificates of the members that respond within a second, the oldest member first.
+    package static func collect(from members: [ReplicaID], own: Self, _ peers: Peers) async -> [Self] {
+        await withTaskGroup(of: (ReplicaID, Self?).self) { group in
+            for member in members where member != peers.own.replica {
+                group.addTask {
+                    let bytes = await peers.ask(member, question, timeout: .seconds(1))
+                    return (member, bytes.flatMap { try? Self(bytes: $0) })
+                }
+            }
+            var found = [peers.own.replica: own]
+            for await (member, certificate) in group { found[member] = certificate }
+            return found.sorted { $0.key < $1.key }.map(\.value)
+        }
+    }
+
+    /// Names each member whose CA differs from that of the oldest member with names.
+    package static func warnings(about members: [Self]) -> [String] {
+        let serving = members.filter { !$0.issuer.isEmpty }
+        guard let oldest = serving.first(where: { !$0.authorityNames.isEmpty }) else { return [] }
+        let options = "--http-exact-names" + oldest.authorityNames.map { " --http-name " + $0 }.joined()
+        return serving.filter { $0.issuer != oldest.issuer }.map { other in
+            let warning: Sentence = """
+                Clients that trust the CA of \(oldest.member) refuse the HTTPS certificate of \(other.member). To give \
+                both that CA, restart \(other.member) with `\(options)` and the same `--http-authority`.
+                """
+            return warning.text
+        }
+    }
+}
