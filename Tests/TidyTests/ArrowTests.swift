@@ -56,7 +56,10 @@ struct ArrowTests {
         let clients: Set = ["Terminal", "Client", "Pages", "ClientCommands"]
         let parts = Arrows.rows.filter { ["Cluster", "Services"].contains($0.folder) }.flatMap(\.modules)
         let found = try Self.imports { module, name in
-            !clients.contains(module) || name == "Contract" || !(parts + ["Storage", "Transport"]).contains(name)
+            // The client shares the lookup of host names with the nodes.
+            if (module, name) == ("Client", "Transport") { return true }
+            return !clients.contains(module) || name == "Contract"
+                || !(parts + ["Storage", "Transport"]).contains(name)
         }
         #expect(found == [])
     }
