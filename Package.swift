@@ -101,7 +101,10 @@ let package = Package(
 
         // Services: the operations of officers. `Node` wires them to the cluster.
         module("Services/Admin", cluster + [logging]),
-        module("Services/LegalServices", cluster + ["Admin", logging]),
+        module(
+            "Services/LegalServices",
+            cluster + ["Admin", asyncHTTPClient, logging, nioCore, nioHTTP1, nioPosix, nioSSL]
+        ),
         module("Services/Node", cluster + ["Admin", "LegalServices", lifecycle, logging]),
 
         // Front: terminal, HTTP and web pages. `Portal` reaches a node through the protocols of `NodeBase`.

@@ -126,6 +126,7 @@ import esep
                 SenderCloseAnswer(sender: "OLD", closed: .init(date: "", territories: [], cards: 7, completeFrom: nil))
                     .json, "with 7 cards"
             ),
+            .connectResource: (ResourcesAnswer(resources: [], clientAuthority: "").json, "No resource"),
             .rekeyBundles: (BundlesAnswer(epoch: 3, openFrom: 2, staged: []).json, "epoch 3"),
             .enactEdition: (
                 EditionAnswer(from: "2027-01-01", kinds: 1, rules: 1, act: "1", date: "").json, "2027-01-01"

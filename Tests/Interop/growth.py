@@ -425,6 +425,12 @@ def legacy(b: Bench) -> None:
     request = {"code": sender, "before": str(TODAY), "certificate": Path(path).read_text()}
     certificate = b.send(b.centre, "registerSender", request | ACT)["certificates"][0]["id"]
     poll(lambda: b.send(b.centre, "listAccounts", limit=1)[0].get("derived_percent") is None, 0.5)
+    card = json.loads(b.cluster.run("catalogue", "show", "RS-1", "--example"))
+    record = b.send(b.centre, "openProceeding", card | {"doc_id": b.unique("resource"), "sender_subject": "centre"})
+    resource = {"resource": "R", "record": record["number"], "url": "https://localhost"}
+    b.measure(b.centre, "connectResource", "resources", resource | {"authority": request["certificate"]} | ACT)
+    b.measure(b.centre, "listResources", "resources")
+    b.measure(b.centre, "disconnectResource", "client_authority", ACT, code="R")
     b.measure(b.centre, "revokeSender", "certificates", {"cert_id": certificate} | ACT, code=sender)
     b.measure(b.centre, "closeSender (empty)", "closed", {"territories": ["KZ-75"], "cards": 0} | ACT, code=sender)
 

@@ -55,6 +55,17 @@ struct NationPagesTests {
         #expect(try await !session.open("senders").html.contains("<form"))
     }
 
+    @Test(arguments: Language.allCases) func aSupervisorSeesAndDisconnectsResources(language: Language) async throws {
+        let cars = ResourcesAnswer.Resource(
+            resource: "CARS", record: "7", name: "<b>", url: "https://a.kz", isInForce: true)
+        let list = ResourcesAnswer(resources: [cars], clientAuthority: "PEM").json
+        let node = PreparedNode([.listResources: list, .disconnectResource: list])
+        let session = NationSession(node: node, language: language, login: "resources")
+        let fields = ["verb": "disconnect", "resource": "CARS", "act": "19-o", "basis": "incident"]
+        #expect(try await session.send("resources", fields).html.contains("&lt;b&gt;"))
+        #expect(node.questions.contains { $0.operation == .disconnectResource && $0.names == ["code": "CARS"] })
+    }
+
     @Test func aDutyOfEveryQuarterIsWrittenInKazakh() async throws {
         let sender = SenderAnswer(
             code: "AKIM-75", name: "Әкімдік", certificates: [], owes: ["RF-1/quarter"], territory: "KZ-75", before: nil,

@@ -30,7 +30,7 @@ enum Arrows {
 
     /// Libraries, each with the only modules that may import it.
     static let owners: [String: Set<String>] = [
-        "CSQLite": ["Storage"], "AsyncHTTPClient": ["Client"], "HummingbirdCore": ["Portal"],
+        "CSQLite": ["Storage"], "AsyncHTTPClient": ["Client", "LegalServices"], "HummingbirdCore": ["Portal"],
         "ArgumentParser": ["ClientCommands", "esep"],
     ]
 

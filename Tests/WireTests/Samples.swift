@@ -203,6 +203,11 @@ enum Samples {
             ("decision-earlier-register", .earlierRegister(sender: "KUI", until: Day(20_454))),
             ("decision-seat-closed", .seatClosed(ClosedSeat(territory: "KZ-39", author: 2, key: [7], reason: "r"))),
             ("decision-office-closed", .officeClosed(territory: "KZ-39", successor: "KZ-10")),
+            (
+                "decision-resource-connected",
+                .resourceConnected(ResourceConnection(code: "CARS", record: "7", url: "https://a.kz", authority: "PEM"))
+            ),
+            ("decision-resource-disconnected", .resourceDisconnected(code: "CARS")),
             ("decision-load-opened", .loadOpened(sender: "KUI")),
             (
                 "decision-load-closed",

@@ -17,6 +17,8 @@ package struct NationLaw: Sendable {
     package private(set) var approvals = ApprovalRegister()
     package private(set) var personal = PersonalRegister()
     package private(set) var authority = AuthorityRegister()
+    /// Connected resources of the information exchange, by code.
+    package private(set) var resources: [String: ResourceConnection] = [:]
     /// True if reads of personal data need no basis. A decision can change this.
     package private(set) var answersLooksWithoutBasis = true
     /// Number of applied decisions. A value derived from the law is outdated if this number has changed.
@@ -175,6 +177,8 @@ package struct NationLaw: Sendable {
         approvals.apply(decision)
         personal.apply(decision)
         authority.apply(decision)
+        if case .resourceConnected(let resource) = decision.matter { resources[resource.code] = resource }
+        if case .resourceDisconnected(let code) = decision.matter { resources[code] = nil }
         if case .authorityReplaced(let change) = decision.matter {
             earlierAuthorities.append(authorities)
             authorities = [try? SenderKey(subjectPublicKeyInfo: change.key)].compactMap(\.self)

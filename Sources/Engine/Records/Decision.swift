@@ -63,6 +63,8 @@ package struct Decision: Hashable, Sendable {
         /// Notes that a territory's node uses a certificate of the present authority. Its earlier one is refused from
         /// then on. The key is a digest in hexadecimal.
         case certificateRenewed(node: String, key: String)
+        case resourceConnected(ResourceConnection)
+        case resourceDisconnected(code: String)
         /// A decision that this program does not know. It is stored and sent on unchanged, and has no effect until a
         /// later program knows it.
         case unknown(kind: UInt32, bytes: [UInt8])
@@ -91,6 +93,8 @@ package struct Decision: Hashable, Sendable {
             case .personal(let act): act.verb.action
             case .authorityReplaced: "authority.replaced"
             case .certificateRenewed: "certificate.renewed"
+            case .resourceConnected: "resource.connected"
+            case .resourceDisconnected: "resource.disconnected"
             case .unknown(let kind, _): "decision.\(kind)"
             }
         }

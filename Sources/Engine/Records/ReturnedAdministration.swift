@@ -53,7 +53,7 @@ package struct ReturnedAdministration: Sendable {
         }
         // The same act can have switched a rule on, off and on again.
         let isUndone =
-            lost.matter.isStrictSetting && returned.last == lost && all.last?.decision.matter != lost.matter
+            lost.matter.narrowsAccess && returned.last == lost && all.last?.decision.matter != lost.matter
             && !all.contains { $0.decision == lost } && later.count < returned.count
         if repetition != nil, !isUndone || !fresh.isEmpty { return .inForce }
         return fresh.isEmpty ? .decide(lost.matter.withoutLostParts) : .superseded
@@ -96,12 +96,16 @@ extension Decision.Matter {
         case .approval(.asked(let approval)): "request \(approval.number)"
         case .approval(.given(let number)), .approval(.withdrawn(let number)): "request \(number)"
         case .certificateRenewed(let node, let key): "key \(key) of \(node)"
+        case .resourceConnected(let resource): "resource \(resource.code)"
+        case .resourceDisconnected(let code): "resource \(code)"
         case .unknown(let kind, _): "kind \(kind)"
         case .personal, .editionEnacted, .senderRegistered, .senderRevoked, .senderOwes, .earlierRegister,
             .loadOpened, .loadClosed, .authorityReplaced, .seatClosed, .officeClosed:
             nil
         }
     }
+
+    fileprivate var narrowsAccess: Bool { if case .resourceDisconnected = self { true } else { isStrictSetting } }
 
     /// True for the value of a setting that allows less.
     package var isStrictSetting: Bool {

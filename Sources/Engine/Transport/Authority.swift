@@ -125,7 +125,7 @@ package struct Authority: Sendable {
         }
     }
 
-    private func sign(
+    func sign(
         _ key: Certificate.PublicKey, called name: String, nowSeconds: UInt64, lifeSeconds: UInt64,
         _ extensions: () throws -> Certificate.Extensions
     ) throws(TransportError) -> [UInt8] {

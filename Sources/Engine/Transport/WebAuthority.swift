@@ -73,7 +73,7 @@ package struct WebAuthority: Sendable {
         (self.signer, self.link) = (signer, link)
     }
 
-    private static func key(from parent: P256.Signing.PrivateKey, for names: [String]) -> P256.Signing.PrivateKey {
+    static func key(from parent: P256.Signing.PrivateKey, for names: [String]) -> P256.Signing.PrivateKey {
         let material = SymmetricKey(data: parent.rawRepresentation)
         var attempt = 0
         while true {

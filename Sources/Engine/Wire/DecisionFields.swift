@@ -32,6 +32,7 @@ extension Decision.Matter {
         case .officer, .approval, .personal: .third
         case .officerPerson, .officerCertificate, .authorityReplaced, .certificateRenewed, .earlierRegister: .fourth
         case .loadOpened, .loadClosed, .seatClosed, .officeClosed: .sixth
+        case .resourceConnected, .resourceDisconnected: .seventh
         }
     }
 }
@@ -99,6 +100,8 @@ extension Decision.Matter {
         case .loadClosed(let load): (19, load.encodedFields)
         case .seatClosed(let seat): (22, seat.encodedFields)
         case .officeClosed(let code, let successor): (23, TwoTexts(first: code, second: successor).encodedFields)
+        case .resourceConnected(let resource): (24, resource.encodedFields)
+        case .resourceDisconnected(let code): (25, OneText(text: code).encodedFields)
         case .unknown(let kind, let bytes): (kind, bytes)
         }
     }
@@ -142,6 +145,8 @@ extension Decision.Matter {
         case 23:
             let texts: TwoTexts = try read()
             self = .officeClosed(territory: texts.first, successor: texts.second)
+        case 24: self = .resourceConnected(try read())
+        case 25: self = .resourceDisconnected(code: (try read() as OneText).text)
         default:
             guard let setting = Setting(rawValue: kind) else {
                 self = .unknown(kind: kind, bytes: bytes)
@@ -227,6 +232,17 @@ extension SenderCertificate: StrictMessage {
         try coder.value(3, &bytes, "certificate", limit: Limits.decisionBytes)
         try coder.value(4, &from, "from")
         try coder.value(5, &to, "to")
+    }
+}
+
+extension ResourceConnection: StrictMessage {
+    static var blank: Self { Self(code: "", record: "", url: "", authority: "") }
+
+    mutating func fields(_ coder: inout some FieldCoder) throws(WireError) {
+        try coder.value(1, &code, "code")
+        try coder.value(2, &record, "record")
+        try coder.value(3, &url, "url")
+        try coder.value(4, &authority, "authority", limit: Limits.decisionBytes)
     }
 }
 

@@ -521,6 +521,9 @@ static const unsigned char o_6_cr_2[] = {
 static const unsigned char o_6_fc_1[] = {
 #embed "Released/6/FC-1.json"
 };
+static const unsigned char o_6_exchange[] = {
+#embed "Released/6/EXCHANGE.json"
+};
 static const unsigned char o_6_forms[] = {
 #embed "Released/6/forms.json"
 };
@@ -537,6 +540,7 @@ static const struct esep_law_file released[] = {
     {"6", "IN-1.json", o_6_in_1, sizeof o_6_in_1},
     {"6", "CR-2.json", o_6_cr_2, sizeof o_6_cr_2},
     {"6", "FC-1.json", o_6_fc_1, sizeof o_6_fc_1},
+    {"6", "EXCHANGE.json", o_6_exchange, sizeof o_6_exchange},
     {"6", "forms.json", o_6_forms, sizeof o_6_forms},
     {"6", "envelope.json", o_6_envelope, sizeof o_6_envelope},
     {"5", "CR-1.json", o_5_cr_1, sizeof o_5_cr_1},

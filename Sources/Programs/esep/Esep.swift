@@ -63,7 +63,8 @@ package struct Esep: AsyncParsableCommand {
             CommandGroup(
                 name: "Law",
                 subcommands: [
-                    CatalogueCommands.self, DeskCommands.self, PersonalCommands.self, OutboxCommands.self,
+                    CatalogueCommands.self, DeskCommands.self, ResourceCommands.self, PersonalCommands.self,
+                    OutboxCommands.self,
                     JournalCommands.self,
                 ]),
         ])

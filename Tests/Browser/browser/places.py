@@ -44,6 +44,7 @@ CENTRE = {
     "published": ["listPublished"],
     "outbox": ["listOutbox"],
     "senders": ["listSenders"],
+    "resources": ["listResources", "connectResource"],
     "officers": ["listOfficers"],
     "journal": ["showJournal"],
     "journal/proofs": ["listHeads", "proveEntry"],

@@ -78,6 +78,9 @@ package enum AccessTable {
         showConfig          N         N          N       N         N   N       N        -
         changeConfig        -         -          -       -         -   -       Sa2      -
         listEditions        N         N          N       N         N   N       N        -
+        listResources       N         N          -       N         -   N       N        -
+        connectResource     -         Na?        -       -         -   -       -        -
+        disconnectResource  -         Na         -       -         -   -       -        -
         enactEdition        -         Na2        -       -         -   -       -        -
         showEdition         N         N          N       N         N   N       N        -
         listCatalogue       N         N          N       N         N   N       N        N

@@ -22,6 +22,8 @@ package enum SecondOfficer {
         // A load changes past statistics. The centre exempts both requests until `Setting.requiresLoadApproval` is on.
         case .registerSender: !text("before").isEmpty
         case .closeSender: true
+        // The address receives the identifiers of persons.
+        case .connectResource: true
         default: false
         }
     }

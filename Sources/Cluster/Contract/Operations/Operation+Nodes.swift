@@ -81,8 +81,7 @@ extension Operation {
 
     static let acts = [
         listSenders, registerSender, closeSender, revokeSender, listMissing, listTerritories, changeBody, showConfig,
-        changeConfig,
-        listEditions, enactEdition, showEdition,
+        changeConfig, listEditions, enactEdition, showEdition, listResources, connectResource, disconnectResource,
     ]
 
     private static let day = OperationRow.Parameter.optional(

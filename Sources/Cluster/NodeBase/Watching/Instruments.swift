@@ -20,6 +20,8 @@ package enum Instruments {
         "esep_documents_refused_total": "Refused documents by the first letter of the rule's code.",
         "esep_state_differences_total": "Times that this node found derived data to differ between voters.",
         "esep_follower_reads_total": "Requests that this node served from its own store as a follower or learner.",
+        "esep_resource_calls_total": "Calls of the information exchange by resource.",
+        "esep_resource_failures_total": "Calls that left a resource unavailable, by resource.",
         "esep_requests_total": "Completed requests by operation and HTTP status.",
         "esep_request_duration_seconds": "Request latency until the end of the response, by operation.",
         "esep_log_messages_total": "Log messages by level.",
@@ -48,6 +50,13 @@ package enum Instruments {
     package static func noteDifference() { differences.increment() }
 
     package static func noteFollowerRead() { followerReads.increment() }
+
+    package static func note(callOf resource: String, hasFailed: Bool) {
+        let (labels, store) = ([("resource", resource)], MetricStore.shared)
+        Counter(label: "esep_resource_calls_total", dimensions: labels, factory: store).increment()
+        Counter(label: "esep_resource_failures_total", dimensions: labels, factory: store)
+            .increment(by: hasFailed ? 1 : 0)
+    }
 
     /// Counts the outcomes of submitted documents.
     package static func count(_ outcomes: [SubmissionOutcome]) {

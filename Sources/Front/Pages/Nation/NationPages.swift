@@ -5,6 +5,6 @@ enum NationPages {
         ComparePage(), DisclosurePage(), CertificatePage(), PersonalMattersPage(), PersonalMatterPage(),
         RestrictionPage(), PersonalExpiredPage(),
         PublicListPage(), JournalPage(), ProofsPage(), EvidencePage(), ApprovalsPage(), OutboxPage(), SendersPage(),
-        OfficersPage(), PersonListPage(), PlatePage(),
+        OfficersPage(), PersonListPage(), PlatePage(), ResourcesPage(),
     ]
 }

@@ -30,6 +30,12 @@ struct RequestView {
         case .enactEdition?: return try edition()
         case .registerSender?: return panel(warning(Self.opensLoad))
         case .closeSender?: return panel(warning(Self.closesLoad))
+        case .connectResource?:
+            var change: ResourceConnectRequest = try read()
+            change.isDryRun = true
+            let planned: ResourcesAnswer = try await visit.node.ask(.connectResource, body: change)
+            let own = planned.resources.filter { $0.resource == change.resource.uppercased() }
+            return panel(except: ["resource", "record", "url"], ResourcesPage.table(own, visit))
         case .changeConfig?:
             let present = ClusterSettings.list(try await visit.node.ask(.showConfig), visit)
             return panel("<h3>\(visit(Self.present))</h3>\(present)")

@@ -26,6 +26,7 @@ enum ApprovedText {
             let sender = try SenderAnswer(json: answer)
             return "\(sender.code): legacy register \(LoadText.state(of: sender))"
         case Operation.closeSender.id: return LoadText.text(try SenderCloseAnswer(json: answer))
+        case Operation.connectResource.id: return ResourceList.text(try ResourcesAnswer(json: answer))
         case Operation.changeBody.id:
             return BodyOptions.text(try BodyAnswer(json: answer), successor: text("successor", request))
         case Operation.changeMembers.id:

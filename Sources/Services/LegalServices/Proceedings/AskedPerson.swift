@@ -1,4 +1,5 @@
 import Accounts
+import Contract
 import Law
 import NodeBase
 
@@ -16,6 +17,24 @@ struct AskedPerson: Hashable {
     var needsCase = true
     /// True if an act hides the description in the question.
     var isBlocked = false
+    /// True if a granted right, without a case, covers persons whom no card describes.
+    var mayBeUnknown = false
+
+    /// Returns the identifiers that other bodies' systems receive.
+    ///
+    /// - Parameter confirmed: facts that the cards confirm; nil for an unknown person. Only those accompany an IIN.
+    ///   Otherwise a requester could add the name of a stranger to the IIN of a suspect.
+    func identifiers(confirmed: [PersonFact]?) -> JSONValue {
+        let facts: [(String, PersonFact, String?)] = [
+            ("iin", .number, party.iin), ("surname", .surname, party.name?.surname), ("name", .name, party.name?.name),
+            ("patronymic", .patronymic, party.name?.patronymic), ("birth_date", .birth, party.birthDay?.text),
+        ]
+        return .object(
+            facts.compactMap { name, fact, text in
+                guard let text, !text.isEmpty, party.iin == nil || confirmed?.contains(fact) ?? true else { return nil }
+                return .init(name, .string(text))
+            })
+    }
 
     /// Returns the line with which an answer begins, so that its paper cannot be filed under somebody else. It repeats
     /// the question, and so releases nothing. Empty under a block.

@@ -21,10 +21,11 @@ package struct ReleaseGate {
     let acts: CentreActs
     let law: LawInForce
     let today: Day
+    let gateway: ResourceGateway
 
     package init(
         cards: any ProceedingStore, queries: RecordQueries, reports: ReportOperations, persons: PersonOperations,
-        acts: CentreActs, law: LawInForce, today: Day
+        acts: CentreActs, law: LawInForce, today: Day, gateway: ResourceGateway
     ) {
         self.cards = cards
         self.queries = queries
@@ -33,6 +34,7 @@ package struct ReleaseGate {
         self.acts = acts
         self.law = law
         self.today = today
+        self.gateway = gateway
     }
 
     package func open(_ call: ServiceCall) async throws(NodeError) -> ReleaseAnswer {
@@ -97,8 +99,8 @@ package struct ReleaseGate {
         case figures(AskedFigures)
         /// Nil if the officer attaches the figures.
         case enclosure(EnclosedQuery?)
-        /// Accounts of these types; of all types if there are none.
-        case accounts(SubjectQuery, of: AskedPerson, types: [String])
+        /// Registers of these types, and resources. A question that names neither gets all registers.
+        case accounts(SubjectQuery, of: AskedPerson, types: [String], ResourceGateway.Request)
     }
 
     private func question(
@@ -138,8 +140,12 @@ package struct ReleaseGate {
                     party: party, question: opening.kind.code,
                     caseNumber: opening.kind.field(role: .caseNumber).flatMap { opening.values.text($0.number) },
                     caseBody: opening.caseBody, needsCase: opening.needsCase(on: today),
-                    isBlocked: !opening.kind.parties(in: found.opening.values).contains(party)),
-                types: lists.flatMap { opening.values[$0.number].compactMap { $0.value.plainText } })
+                    isBlocked: !opening.kind.parties(in: found.opening.values).contains(party),
+                    mayBeUnknown: ["right_no", "case_no", "enforcement_no"].filter {
+                        opening.values.text(at: $0, of: opening.kind) != nil
+                    } == ["right_no"]),
+                types: lists.flatMap { opening.values[$0.number].compactMap { $0.value.plainText } },
+                try ResourceGateway.Request(opening))
         }
     }
 
@@ -156,33 +162,65 @@ package struct ReleaseGate {
         case .enclosure(nil):
             return ReleaseAnswer(
                 text: EnclosedQuery.reference[language], position: try position(), content: .object([]))
-        case .accounts(let query, let person, let types):
+        case .accounts(let query, let person, let types, let request):
             let refused = try persons.acts.refusedTerritories()
-            var answer = try await accounts(query, of: person, types: types, language, caller)
-            let unread = try UnreadNotice.lines(persons.store, refused: refused, in: language)
-            answer.text = (person.heading(in: language) + unread + [answer.text]).joined(separator: "\n")
+            let position = try position()
+            let found = try await persons.findPersons(query, caller: caller)
+            let verdict = try verify(person, in: found)
+            var answer = ReleaseAnswer(text: verdict.refusal?[language] ?? "", position: position, content: .object([]))
+            var unread: [String] = []
+            if !types.isEmpty || request.codes.isEmpty {
+                answer = try await accounts(
+                    query, found, verdict, of: person, types: types, language, caller, at: position)
+                unread = try UnreadNotice.lines(persons.store, refused: refused, in: language)
+            }
+            let lines = person.heading(in: language) + unread + [answer.text]
+            answer.text = lines.filter { !$0.isEmpty }.joined(separator: "\n")
             if !unread.isEmpty, case .object(let members) = answer.content {
                 answer.content = .object(members + [.init("incomplete", .bool(true))])
             }
+            guard !request.codes.isEmpty else { return answer }
+            try await gateway.complete(&answer, request, about: verdict.identifiers(of: person), language, caller)
             return answer
         }
     }
 
-    /// Returns open account entries of the person whom the question names, if the person belongs to the case of the
-    /// question. An ended entry is left out, because the name of its account could call an acquitted person guilty.
-    private func accounts(
-        _ query: SubjectQuery, of person: AskedPerson, types: [String], _ language: Language, _ caller: Caller
-    ) async throws(NodeError) -> ReleaseAnswer {
-        let position = try position()
-        let answer = try await persons.findPersons(query, caller: caller)
-        let accountTypes = law.catalogue.all(\.accountTypes, by: \.code, on: today)
-        func nothing(_ reason: Labels) -> ReleaseAnswer { release([reason[language]], [], of: answer, at: position) }
+    /// Result of verifying the person of a question. Registers and resources both follow it.
+    private enum Verdict {
+        case verified(SubjectAnswer)
+        /// No card describes the person, and the asker's right needs none.
+        case unknown
+        case blocked(SubjectAnswer, [RestrictionAnswer])
+        case refused(Labels)
+
+        var refusal: Labels? {
+            switch self {
+            case .verified, .unknown: nil
+            case .blocked(_, let blocks): ReleaseGate.blocked(by: blocks)
+            case .refused(let reason): reason
+            }
+        }
+
+        /// Returns nil if no resource may be asked about the person.
+        func identifiers(of person: AskedPerson) -> JSONValue? {
+            guard refusal == nil, !person.isBlocked else { return nil }
+            guard case .verified(let subject) = self else { return person.identifiers(confirmed: nil) }
+            return person.identifiers(confirmed: PersonComparison(subject).same)
+        }
+    }
+
+    private func verify(_ person: AskedPerson, in answer: PersonFindAnswer) throws(NodeError) -> Verdict {
         var known: [SubjectAnswer] = []
         for subject in answer.subjects where !subject.isSomebodyElse {
             if try isInCase(subject, of: person) { known.append(subject) }
         }
         // The search reached its limit, so it can have missed the person.
-        guard !known.isEmpty else { return nothing(answer.isCut ? Self.uncertain : Self.stranger) }
+        if known.isEmpty, answer.isCut { return .refused(Self.uncertain) }
+        guard !known.isEmpty else {
+            // A known IIN under another name is no unknown person: its holder can be blocked.
+            let isNumberKnown = answer.subjects.contains { PersonComparison($0).same.contains(.number) }
+            return person.mayBeUnknown && !isNumberKnown ? .unknown : .refused(Self.stranger)
+        }
         var possible: [SubjectAnswer] = []
         for subject in known {
             let identities = try self.subject(subject)?.identities ?? []
@@ -193,12 +231,23 @@ package struct ReleaseGate {
         if blocks.isEmpty, let one, let subject = try self.subject(one) {
             blocks = try persons.blocks(besides: subject.number)
         }
-        guard blocks.isEmpty else {
-            guard let one else { return nothing(Self.blocked(by: blocks)) }
+        guard let one else { return .refused(blocks.isEmpty ? Self.uncertain : Self.blocked(by: blocks)) }
+        return blocks.isEmpty ? .verified(one) : .blocked(one, blocks)
+    }
+
+    /// Returns open account entries of the person whom the question names, if the person belongs to the case of the
+    /// question. An ended entry is left out, because the name of its account could call an acquitted person guilty.
+    private func accounts(
+        _ query: SubjectQuery, _ answer: PersonFindAnswer, _ verdict: Verdict, of person: AskedPerson, types: [String],
+        _ language: Language, _ caller: Caller, at position: UInt64
+    ) async throws(NodeError) -> ReleaseAnswer {
+        let accountTypes = law.catalogue.all(\.accountTypes, by: \.code, on: today)
+        func nothing(_ reason: Labels) -> ReleaseAnswer { release([reason[language]], [], of: answer, at: position) }
+        if case .blocked(let one, let blocks) = verdict {
             let check = try await persons.findPersons(query, showsSearches: true, caller: caller)
             return searches(of: one.subject, in: check, types, under: blocks, language, at: position)
         }
-        guard one != nil else { return nothing(Self.uncertain) }
+        guard case .verified(let one) = verdict else { return nothing(verdict.refusal ?? Self.stranger) }
         func open(_ accounts: [SubjectAnswer.Account]) -> [SubjectAnswer.Account] {
             accounts.filter { account in
                 let states = accountTypes.filter { $0.code == account.type }.flatMap(\.states)
@@ -207,14 +256,14 @@ package struct ReleaseGate {
                     && !states.contains { $0.code == account.state && $0.isEnd }
             }
         }
-        let held = open(possible[0].accounts)
+        let held = open(one.accounts)
         // Answers that deny an entry of somebody who is perhaps the same person cannot be taken back.
-        let isUndecided = open(possible[0].perhaps.flatMap(\.accounts)).contains { other in
+        let isUndecided = open(one.perhaps.flatMap(\.accounts)).contains { other in
             !held.contains { $0.type == other.type }
         }
         if isUndecided { return nothing(Self.undecided) }
         guard !held.isEmpty else {
-            if possible[0].hasTooManyNamesakes { return nothing(Self.crowded) }
+            if one.hasTooManyNamesakes { return nothing(Self.crowded) }
             // Without an IIN, the entry of anybody who fits the question can be meant.
             let isOpen = answer.subjects.contains { !$0.isSomebodyElse && !open($0.accounts).isEmpty }
             if person.party.iin == nil, answer.isCut || isOpen { return nothing(Self.uncertain) }

@@ -47,6 +47,7 @@ extension CentreService {
         ).add(to: &handlers)
         collections.add(to: &handlers)
         heads.add(to: &handlers)
+        resources.add(to: &handlers)
         handlers[.issueCertificate] = issueCertificate
         handlers[.answerProceeding] = { call throws(NodeError) in .value(try await self.releaseGate.open(call)) }
         handlers[.checkProceeding] = { call throws(NodeError) in .value(try self.proceedingQueries.check(call)) }

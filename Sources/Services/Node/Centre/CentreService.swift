@@ -58,6 +58,7 @@ final class CentreService: SignalledNode {
     let outboxHistory = OutboxHistory()
     let destroyedAddressees = DestroyedAddressees()
     let lookWatch = LookWatch()
+    private let resourceClient = ResourceClient()
     let publishedLooks = PublishedLooks()
     let publications = ChangedPublications()
     let delivery = CredentialDelivery()
@@ -466,7 +467,11 @@ extension CentreService {
     var releaseGate: ReleaseGate {
         ReleaseGate(
             cards: cards, queries: recordQueries, reports: reports, persons: persons, acts: acts, law: law,
-            today: SystemClock.today)
+            today: SystemClock.today, gateway: ResourceGateway(resources: resources, client: resourceClient))
+    }
+
+    var resources: ResourceOperations {
+        ResourceOperations(cards: cards, queries: recordQueries, decisions: decisions, authority: authority)
     }
 }
 
