@@ -1,5 +1,6 @@
 package import ArgumentParser
 import Contract
+import Law
 import Terminal
 
 package struct ResourceCommands: AsyncParsableCommand {

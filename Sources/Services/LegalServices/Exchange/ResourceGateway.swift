@@ -6,15 +6,16 @@ import NodeBase
 import Records
 import Replication
 import Transport
-import Vault
+package import Vault
 
 /// Asks other bodies' systems about the person of a verified request (Law 510, Art. 16-1 and 16-2).
 package struct ResourceGateway {
     let resources: ResourceOperations
     let client: ResourceClient
+    let digestKey: BlindIndexKey
 
-    package init(resources: ResourceOperations, client: ResourceClient) {
-        (self.resources, self.client) = (resources, client)
+    package init(resources: ResourceOperations, client: ResourceClient, digestKey: BlindIndexKey) {
+        (self.resources, self.client, self.digestKey) = (resources, client, digestKey)
     }
 
     /// Resources that a card names, and everything of the card that they receive besides the person.
@@ -57,7 +58,7 @@ package struct ResourceGateway {
             for place in parts.indices {
                 guard let response = responses[parts[place].code] else { continue }
                 parts[place].outcome = response.flatMap { ResourcePart.outcome(of: $0, request: request.number) }
-                parts[place].digest = (try? response.get()).map { store.blind.token("resource", bytes: $0).hex }
+                parts[place].digest = (try? response.get()).map { digestKey.token("resource", bytes: $0).hex }
                 Instruments.note(callOf: parts[place].code, hasFailed: parts[place].failure != nil)
             }
         }
