@@ -41,7 +41,9 @@ extension ProcessTests {
             let (file, last) = (folder + "/code_lists.json", #"{"code":"2026","labels":["index"#)
             let lists = String(decoding: try TestFile.bytes(file), as: UTF8.self)
             try TestFile.write(Array(lists.replacing(last, with: Self.index + last).utf8), to: file)
-            _ = try centre.done(["catalogue", "enact", folder, "--act", "5", "--date", "2026-12-01", "--basis", "law"])
+            let enact = ["catalogue", "enact", folder, "--act", "5", "--date", "2026-12-01", "--basis", "law"]
+            _ = try centre.done(enact)
+            if from <= "2027-01-12" { #expect(try centre.run(enact).errors.contains("already enacted by order 5")) }
             try untilTrue("the office has the finding", tries: 600) { try isMarked(wrong, at: office) }
             #expect(try isMarked(wrong, at: centre) && !isMarked(right, at: centre))
             let late = try register("39-3", "1.00")

@@ -54,7 +54,7 @@ final class NetworkTLS: Sendable {
         for path in [files.chain, files.key.file, clientAuthority].compactMap(\.self) where access(path, R_OK) != 0 {
             throw NodeError(
                 .invalid, "The network API cannot use the certificate \(path): \(String(cString: strerror(errno))).",
-                remedy: "Make the file readable for the node's OS user.", field: "http-cert")
+                remedy: "Check the path, and that the node's OS user can read the file.", field: "http-cert")
         }
         let stamps = Self.stamps(files, clientAuthority)
         do {

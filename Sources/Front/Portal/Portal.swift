@@ -90,7 +90,8 @@ package struct Portal: Service {
 
     /// Logs warnings about risks of the network address.
     private func warn(of network: Network) {
-        if network.isNameless {
+        // A joined node signs its certificate when it is added.
+        if network.isNameless, node.condition.outage?.cause != .notMember {
             let cause: Sentence = """
                 Browsers and programs refuse \(network.url), because the node's certificate has no host name.
                 """

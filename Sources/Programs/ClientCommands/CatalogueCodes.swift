@@ -27,6 +27,7 @@ struct CatalogueCodes: NodeCommand {
     }
 
     func execute() async throws {
+        connection.warnOfBuiltInLaw()
         let edition = try await EditionFolder.editions(connection.explicit).edition(on: today)
         guard json, let list else {
             return Console.say(try Self.text(of: list, finding: find, in: edition, words.language))

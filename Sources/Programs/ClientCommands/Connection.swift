@@ -57,6 +57,12 @@ package struct Connection: ParsableArguments {
         return copy
     }
 
+    /// Tells a signed-in user that the command does not read the law of the remembered cluster.
+    func warnOfBuiltInLaw() {
+        guard data == nil, explicit.address == nil, let address else { return }
+        Console.complain("This is the built-in law, without enacted editions. For those, add --address \(address)")
+    }
+
     /// Addresses from any source, with commas; nil with `--data`, or if no source has any.
     var address: String? {
         guard data == nil else { return nil }

@@ -17,6 +17,7 @@ struct CatalogueEditions: NodeCommand {
     @OptionGroup var target: NodeOptions
 
     func execute() async throws {
+        connection.warnOfBuiltInLaw()
         let editions: [EditionAnswer]
         if connection.data == nil, connection.explicit.address == nil {
             editions = try embeddedCatalogue().editions.map {
@@ -78,6 +79,7 @@ struct CatalogueExport: Command {
         let first = Day(text: URL(fileURLWithPath: folder).lastPathComponent)
         let day = at.flatMap { Day(written: $0) } ?? first ?? today
         guard !coming else { throw EditionFolder.nothingComes }
+        connection.warnOfBuiltInLaw()
         var source = try await EditionFolder.inForce(at: day, connection.explicit)
         // This file names the first day and the act of the exported edition. The new edition would replace that one.
         if let first, first != source.from { source.files["edition.json"] = nil }
@@ -118,6 +120,7 @@ struct CatalogueCheck: NodeCommand {
     }
 
     func execute() async throws {
+        connection.warnOfBuiltInLaw()
         let (source, base, changed) = try await EditionFolder.read(
             path, from: from.flatMap { Day(written: $0) }, connection.explicit)
         let proof = EditionProof(source: source, base: base, changed: changed, today: today)

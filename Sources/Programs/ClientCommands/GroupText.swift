@@ -35,7 +35,8 @@ package enum GroupText {
         table.add("voters connected now", "\(before.live)", "\(after.live)")
         let warning = answer.warning.isEmpty ? [] : ["warning: \(answer.warning)"]
         let isChanged = answer.isChanged ?? answer.isDone
-        return ([table.text] + warning + [isChanged ? "done" : "nothing was changed"]).joined(separator: "\n")
+        let unchanged = answer.isDone ? "done: the change was already in effect" : "nothing was changed"
+        return ([table.text] + warning + [isChanged ? "done" : unchanged]).joined(separator: "\n")
     }
 
     /// Returns the text for the end of a recovery, which changes no member.

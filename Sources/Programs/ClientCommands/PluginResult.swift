@@ -31,7 +31,8 @@ package struct PluginResult: Hashable {
             // The remedy names the voters that are down.
             self.init(subject, .critical, "\(problem.detail.text) \(problem.remedy.text)")
         case let problem as ProblemAnswer:
-            self.init(subject, [401, 403].contains(problem.status) ? .unknown : .critical, problem.detail.text)
+            let isMisdirected = [401, 403].contains(problem.status) || problem.code == "wrong-role"
+            self.init(subject, isMisdirected ? .unknown : .critical, problem.detail.text)
         case let failure as Failure: self.init(subject, failure.exit == 64 ? .unknown : .critical, failure.sentence)
         default: self.init(subject, .unknown, "\(error)")
         }

@@ -9,7 +9,8 @@ struct RecordExport: Command {
         commandName: "export",
         abstract: "Export all records with names, numbers and history, as lines of JSON. Centre only; audited.",
         discussion: """
-            Run this command on the machine of a centre node. The first run asks a second supervisor for approval. \
+            Run this command on the machine of a centre node, with --data DIR. \
+            The first run asks a second supervisor for approval. \
             Repeat the command after the approval, and after any interruption: it continues the file.
 
               esep record export --out all.ndjson --basis "Order 25" \\
@@ -29,7 +30,8 @@ struct RecordExport: Command {
     @Option(help: "The legal basis of the export, for the audit log.") var basis: String
     @Option(help: "The purpose of the export, for the audit log.") var purpose: String
     @Flag(help: "Exit with status 2 if restricted values were omitted.") var complete = false
-    @OptionGroup var connection: Connection
+    /// Hidden, because the export is served only on the socket, and the help must not offer `--address`.
+    @OptionGroup(visibility: .hidden) var connection: Connection
 
     static let approved = "The export is approved. The supervisor who requested it can now repeat `esep record export`."
 

@@ -11,7 +11,7 @@ package import Transport
 /// trust it first.
 package final class APICertificate: Sendable {
     package let path: String
-    /// Names from which the limited CA is derived; empty if the operator gave no names.
+    /// Names from which the limited CA is derived; empty if the operator gave the centre no names.
     package let authorityNames: [String]
     private let directory: NodeDirectory
     private let hosts: [HostName]
@@ -43,7 +43,8 @@ package final class APICertificate: Sendable {
         } catch {
             throw NodeError(.inner, "The authority of the web addresses could not be made: \(error).")
         }
-        let shared = names.isEmpty ? [] : chosen.authority.map(\.description)
+        let shared =
+            names.isEmpty && files.configuration.httpAuthorityNames == nil ? [] : chosen.authority.map(\.description)
         let certificate = try APICertificate(files.directory, hosts, shared, web, node, logger)
         do {
             try publish(limited.signer, files.directory)

@@ -13,7 +13,8 @@ package struct CertificateNames: Equatable {
     ///   - all: those and the host of the node's address.
     ///   - known: names of the CAs that this node has used or has inherited at its join, the oldest first.
     package init(given: [HostName], all: [HostName], known: [[HostName]]) {
-        let kept = given.isEmpty ? nil : known.first { names in given.allSatisfy { Self.permits(names, $0) } }
+        let needed = given.isEmpty ? all : given
+        let kept = needed.isEmpty ? nil : known.first { names in needed.allSatisfy { Self.permits(names, $0) } }
         let authority = kept ?? all
         self.authority = authority
         certificate = authority + all.filter { !authority.contains($0) && Self.permits(authority, $0) }

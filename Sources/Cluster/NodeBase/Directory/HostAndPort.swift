@@ -10,7 +10,7 @@ package enum HostAndPort {
         else { return nil }
         var host = String(text[..<colon])
         if host.hasPrefix("["), host.hasSuffix("]") { host = String(host.dropFirst().dropLast()) }
-        return host.isEmpty ? nil : (host, port)
+        return host.isEmpty || host.contains("/") ? nil : (host, port)
     }
 
     /// Returns false for an address that names no single machine and port: wildcards such as `0.0.0.0` and `::`,

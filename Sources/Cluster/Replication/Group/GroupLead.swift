@@ -104,6 +104,11 @@ package final class GroupLead: Sendable {
     /// Error for a centre without a leader that can answer. It names the missing voters if there is no quorum.
     private var leaderless: NodeError {
         let voters = node.published.membership?.voters ?? []
+        guard !voters.isEmpty else {
+            return NodeError(
+                .noLeader, "The node is not a member of the group yet.",
+                remedy: "Send the request to a member, or add the node: `esep centre member add`.")
+        }
         let away = voters.filter { $0 != replica && peers.lastState(of: $0) == nil }
         let names = away.map { peers.name(of: $0) ?? "number \($0.number)" }
         guard let missing = MissingVoters(voters: voters.count, away: names) else {

@@ -177,7 +177,9 @@ struct NodeJoin: Command {
         if let warning = NodeDirectory(identity.directory).secretWarning { Console.complain(warning) }
         if identity.role == .centre, let listen { warnOfWildcard(listen) }
         guard !json else { return }
-        Console.say("Start it with: esep node start --data \(data)")
+        let inherited = try NodeConfiguration.load(NodeDirectory(identity.directory)).httpAuthorityNames?.first
+        let names = (http == nil ? [] : inherited ?? []).map { " --http-name " + $0.shellWord }.joined()
+        Console.say("Start it with: esep node start --data \(data)\(names)")
         if identity.role == .centre {
             Console.say("Then, at a member of the centre: esep centre member promote \(identity.name) --data DIR")
             Console.say("For a learner without a vote: esep centre member add \(identity.name) --data DIR")

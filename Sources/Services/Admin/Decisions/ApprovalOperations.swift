@@ -12,6 +12,7 @@ package struct ApprovalOperations {
     let decisions: DecisionOperations
     let officers: OfficerOperations
     let secrets: OfficerSecrets
+    let outcomes: ApprovalOutcomes
     /// Returns what a request for a destruction concerns, without names.
     let concerned: @Sendable (PersonalChangeRequest) throws(NodeError) -> [JSONValue.Member]
     /// Answers a request at once, without asking a second officer.
@@ -19,6 +20,7 @@ package struct ApprovalOperations {
 
     package init(
         law: LawInForce, decisions: DecisionOperations, officers: OfficerOperations, secrets: OfficerSecrets,
+        outcomes: ApprovalOutcomes,
         concerned: @escaping @Sendable (PersonalChangeRequest) throws(NodeError) -> [JSONValue.Member],
         carryOut: @escaping Handlers.Handler
     ) {
@@ -26,6 +28,7 @@ package struct ApprovalOperations {
         self.decisions = decisions
         self.officers = officers
         self.secrets = secrets
+        self.outcomes = outcomes
         self.concerned = concerned
         self.carryOut = carryOut
     }
@@ -40,6 +43,11 @@ package struct ApprovalOperations {
         handlers[.decideApproval] = { call throws(NodeError) in
             let request: ApprovalRequest = try call.request()
             if request.verb == "approve", let done = try await finishedChange(call) { return .value(done) }
+            if let known = UInt32(call.name("approval")).flatMap({ rules.approvals.approvals[$0] }),
+                rules.shows(known, to: call.caller), let result = outcomes.repetition(of: known.number)
+            {
+                throw result
+            }
             let approval = try rules.waiting(call.name("approval"))
             guard request.verb == "approve" else { return .value(try await withdraw(approval, call.caller)) }
             return try await approve(approval, request, call.caller)
@@ -194,9 +202,13 @@ package struct ApprovalOperations {
             throw error.isDefinite ? error : .unknownApproval(approval)
         }
         do throws(NodeError) {
-            guard rules.halvesSecret(request, approval) else { return try await carryOut(call) }
-            return try await officers.change(call, halving: approval)
+            outcomes.set(.running, for: approval.number)
+            let isHalved = rules.halvesSecret(request, approval)
+            let answer = isHalved ? try await officers.change(call, halving: approval) : try await carryOut(call)
+            outcomes.set(.done, for: approval.number)
+            return answer
         } catch {
+            outcomes.set(error.isDefinite ? .failed(error.sentence) : nil, for: approval.number)
             var error = error
             let note: Sentence =
                 "The approval of request \(approval.number) is used up: repeat the original command to ask again."

@@ -256,6 +256,13 @@ package struct DecisionOperations {
                 .refused, "Two files of the edition have one name. Nothing was changed.", remedy: "Keep one of them.",
                 field: "files")
         }
+        if asked.from <= SystemClock.today, let same = law.current.enacted.last(where: { $0.from == asked.from }) {
+            throw NodeError(
+                .refused,
+                "The edition from \(asked.from.text) is already enacted by order \(same.act.number). "
+                    + "Nothing was changed.",
+                remedy: "To correct it, enact an edition from a later day.", field: "files")
+        }
         // Voters of earlier releases would read a later text in another way.
         try requireKnownToGroup(Level(number: UInt32(clamping: asked.level)))
         let defects = try NodeError.translated(store.defects(of: asked, on: SystemClock.today))

@@ -26,15 +26,13 @@ package struct MemberOperations {
     package let warnings: @Sendable () -> [String]
     /// Describes how the derived data of a member differ from those of others; nil if they do not.
     let difference: @Sendable (ReplicaID) -> String?
-    /// Returns why this node refuses its main work; nil if it is ready.
-    let outage: @Sendable () -> String?
-    let certificate: @Sendable () -> MemberCertificate
+    let health: @Sendable () -> MemberHealth
 
     package init(
         store: CentreStore, node: CentreNode, acts: CentreActs, peers: Peers, copies: CopySender,
         overview: TerritoryOverview, decisions: DecisionOperations, secrets: OfficerSecrets,
         warnings: @escaping @Sendable () -> [String], difference: @escaping @Sendable (ReplicaID) -> String?,
-        outage: @escaping @Sendable () -> String?, certificate: @escaping @Sendable () -> MemberCertificate
+        health: @escaping @Sendable () -> MemberHealth
     ) {
         self.store = store
         self.node = node
@@ -46,8 +44,7 @@ package struct MemberOperations {
         self.secrets = secrets
         self.warnings = warnings
         self.difference = difference
-        self.outage = outage
-        self.certificate = certificate
+        self.health = health
     }
 
     var replica: ReplicaID { peers.own.replica }
@@ -324,10 +321,12 @@ package struct MemberOperations {
         let arrivals = Arrivals(try overview.lines(now: SystemClock.wallMilliseconds))
         check.arrivals = arrivals.heading
         check.refusedLogs = arrivals.refusals
-        check.outage = outage()
-        let certificates = await MemberCertificate.collect(from: Array(known.live), own: certificate(), peers)
-        check.warnings =
-            MemberCertificate.warnings(about: certificates) + arrivals.concerns + warnings() + decisions.loads.warnings
+        let own = health()
+        check.outage = own.outage
+        let members = await MemberHealth.collect(from: Array(known.live), own: own, peers)
+        check.warnings = members.filter { $0.outage != own.outage }.compactMap(\.failure)
+        check.warnings += MemberHealth.warnings(about: members) + arrivals.concerns
+        check.warnings += warnings() + decisions.loads.warnings
         check.lenientSettings = Setting.lenient(isOn: decisions.law.current.isOn)
         let awaited = try overview.seats().filter(\.isAwaited).map(\.name).joined(separator: ", ")
         if !awaited.isEmpty {

@@ -62,6 +62,7 @@ final class CentreService: SignalledNode {
     let publishedLooks = PublishedLooks()
     let publications = ChangedPublications()
     let delivery = CredentialDelivery()
+    private let approvalOutcomes = ApprovalOutcomes()
     let backups: Backups
     let nodeReports: KnownReports
 
@@ -340,12 +341,12 @@ extension CentreService {
                 self.status.dataWarnings + self.members.theftWarnings + self.approvals.warnings
                     + self.expiryWarnings.map(\.sentence)
             },
-            difference: { self.repair.difference(of: $0) }, outage: { self.status.currentOutage },
-            certificate: { self.servedCertificate })
+            difference: { self.repair.difference(of: $0) }, health: { self.health })
     }
 
-    private var servedCertificate: MemberCertificate {
-        MemberCertificate(own: files.configuration.name, authorityNames: api?.authorityNames ?? [])
+    private var health: MemberHealth {
+        MemberHealth(
+            own: files.configuration.name, outage: status.currentOutage, authorityNames: api?.authorityNames ?? [])
     }
 
     var seats: SeatAssignment {
@@ -361,7 +362,7 @@ extension CentreService {
 
     var approvals: ApprovalOperations {
         ApprovalOperations(
-            law: law, decisions: decisions, officers: officerOperations, secrets: secrets,
+            law: law, decisions: decisions, officers: officerOperations, secrets: secrets, outcomes: approvalOutcomes,
             concerned: { request throws(NodeError) in try self.personalData.answers.concerned(by: request) }
         ) { call throws(NodeError) in
             // The handler of a step would ask for a second officer again.
@@ -389,7 +390,7 @@ extension CentreService {
     private var questions: NodeQuestions {
         NodeQuestions(
             node: node, signIns: signIns, heads: heads, nodeReports: nodeReports, followerReads: followerReads,
-            certificate: { self.servedCertificate }, answerer: { self.answerer.withLock { $0 }?.call })
+            health: { self.health }, answerer: { self.answerer.withLock { $0 }?.call })
     }
 
     var status: CentreStatus {
@@ -467,7 +468,8 @@ extension CentreService {
     var releaseGate: ReleaseGate {
         ReleaseGate(
             cards: cards, queries: recordQueries, reports: reports, persons: persons, acts: acts, law: law,
-            today: SystemClock.today, gateway: ResourceGateway(resources: resources, client: resourceClient))
+            today: SystemClock.today,
+            gateway: ResourceGateway(resources: resources, client: resourceClient, digestKey: files.blind))
     }
 
     var resources: ResourceOperations {

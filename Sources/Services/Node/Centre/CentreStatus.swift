@@ -32,9 +32,9 @@ struct CentreStatus {
         NodeCondition(outage: .worst(of: ownOutages + [leaderOutage]), isAlive: !node.watch.isDead)
     }
 
-    /// Reason why a leader that a quorum has just confirmed refuses national requests.
+    /// Reason why this member refuses national requests although the centre has a leader.
     var currentOutage: String? {
-        stored.refresh(store)
+        if node.watch.outage == nil { stored.refresh(store) }
         return Outage.worst(of: ownOutages)?.reason
     }
 

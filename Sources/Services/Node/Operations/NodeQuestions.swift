@@ -12,7 +12,7 @@ struct NodeQuestions {
     let heads: HeadOperations
     let nodeReports: KnownReports
     let followerReads: FollowerReads
-    let certificate: @Sendable () -> MemberCertificate
+    let health: @Sendable () -> MemberHealth
     /// Returns the function that answers by the HTTP API; nil if the API has not started yet.
     let answerer: @Sendable () -> (@Sendable ([UInt8], Asker) async -> [UInt8])?
 
@@ -26,7 +26,7 @@ struct NodeQuestions {
         }
         if question == KnownReports.question, case .centre = asker { return nodeReports.bytes }
         if question == RefusedLogs.question, case .centre = asker { return node.refusedLogs.bytes }
-        if question == MemberCertificate.question, case .centre = asker { return certificate().bytes }
+        if question == MemberHealth.question, case .centre = asker { return health().bytes }
         if question == LeaderCommit.question, case .centre = asker { return LeaderCommit.answer(at: node) }
         if case .centre = asker, let response = await followerReads.respond(to: question) { return response }
         guard let answer = answerer() else { return nil }

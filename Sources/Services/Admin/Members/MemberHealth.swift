@@ -4,28 +4,26 @@ import NodeBase
 package import Replication
 import Transport
 
-/// Issuer of the HTTPS certificate that a member serves. The leader compares those of all members.
-package struct MemberCertificate: PlainAnswer {
+/// Report of a member for the cluster check: its outage, and the issuer of its HTTPS certificate.
+package struct MemberHealth: PlainAnswer {
     package var member: String
+    /// Reason why the member refuses national requests; nil if it is ready.
+    package var outage: String?
     /// Distinguished name; empty if the member serves no HTTPS.
     package var issuer: String
     /// Names of the CA; empty unless the member signs its own certificate for names that the operator gave.
     package var authorityNames: [String]
 
     /// Request of the leader. A member of an earlier release responds with an error, and is not compared.
-    package static let question = Array("https-certificate\n".utf8)
+    package static let question = Array("member-health\n".utf8)
 
-    package init(member: String, issuer: String, authorityNames: [String]) {
-        (self.member, self.issuer, self.authorityNames) = (member, issuer, authorityNames)
+    /// Describes this process.
+    package init(own member: String, outage: String?, authorityNames: [String]) {
+        (self.member, self.outage, self.authorityNames) = (member, outage, authorityNames)
+        issuer = HTTPSCertificate.shared.served.flatMap(HostCertificate.issuer(ofDER:)) ?? ""
     }
 
-    /// Describes the certificate of this process.
-    package init(own member: String, authorityNames: [String]) {
-        let issuer = HTTPSCertificate.shared.served.flatMap(HostCertificate.issuer(ofDER:))
-        self.init(member: member, issuer: issuer ?? "", authorityNames: authorityNames)
-    }
-
-    /// Returns the certificates of the members that respond within a second, the oldest member first.
+    /// Returns the reports of the members that respond within a second, the oldest member first.
     package static func collect(from members: [ReplicaID], own: Self, _ peers: Peers) async -> [Self] {
         await withTaskGroup(of: (ReplicaID, Self?).self) { group in
             for member in members where member != peers.own.replica {
@@ -35,10 +33,12 @@ package struct MemberCertificate: PlainAnswer {
                 }
             }
             var found = [peers.own.replica: own]
-            for await (member, certificate) in group { found[member] = certificate }
+            for await (member, report) in group { found[member] = report }
             return found.sorted { $0.key < $1.key }.map(\.value)
         }
     }
+
+    package var failure: String? { outage.map { "\(member) is not ready. \($0)" } }
 
     /// Names each member whose CA differs from that of the oldest member with names.
     package static func warnings(about members: [Self]) -> [String] {
@@ -48,7 +48,8 @@ package struct MemberCertificate: PlainAnswer {
         return serving.filter { $0.issuer != oldest.issuer }.map { other in
             let warning: Sentence = """
                 Clients that trust the CA of \(oldest.member) refuse the HTTPS certificate of \(other.member). To give \
-                both that CA, restart \(other.member) with `\(options)` and the same `--http-authority`.
+                both that CA, restart \(other.member) with `\(options)` and the same `--http-authority`. To add \
+                subdomains, start it once more without `--http-exact-names`.
                 """
             return warning.text
         }
