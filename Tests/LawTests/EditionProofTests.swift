@@ -36,6 +36,19 @@ import Testing
         #expect(try source.load().from == Self.day)
     }
 
+    @Test(arguments: [
+        ("2027-01-01", "tenge", "5000", 0), ("2027-01-01", "tenge", "5 000", 1), ("2027-01-01", "tenge", "5.000", 1),
+        ("2027-01-01", "tenge", "0", 1), ("2027-01-01", "tenga", "5000", 1), ("2027-02-01", "tenge", "5000", 1),
+        ("2026-01-01", "tenge", "5000", 1),
+    ])
+    mutating func aMistypedRateIsADefect(from: String, name: String, rate: String, count: Int) throws {
+        let last = #"{"code":"2026","labels":["index"#
+        let days = #""from":"\#(from)","to":"2027-12-31""#
+        let row = #"{"code":"2027","labels":["a","ә","б"],\#(days),"with":{"\#(name)":["\#(rate)"]}},"#
+        try change("code_lists.json", last, to: row + last)
+        #expect(defects.filter { $0.reason.hasPrefix("the rate 2027 of mci") }.count == count)
+    }
+
     /// Cards of an earlier register need codes of former laws, such as the articles of the former Criminal Code.
     @Test mutating func anEditionCanBeginBeforeThoseOfTheProgram() throws {
         let day = Day(year: 1998, month: 1, day: 1)

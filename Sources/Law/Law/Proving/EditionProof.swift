@@ -76,7 +76,7 @@ package struct EditionProof {
                 let edition = try loader.load()
                 if !isCommitted {
                     found += examples(of: edition) + forgottenRules(of: edition) + traits(in: edition)
-                    found += restrictions(in: edition)
+                    found += restrictions(in: edition) + rates(in: edition)
                 }
                 found += contents(of: edition)
                 found += shares(of: edition)
@@ -102,6 +102,29 @@ package struct EditionProof {
                     ? "begin the new edition on another day; an edition in force is never changed"
                     : "begin the new edition on another day, or replace that one when the centre works at level 5")
         ]
+    }
+
+    /// Checks the new rows of yearly lists. Rules skip a rate that is no whole number, and a day without a rate.
+    private func rates(in edition: Edition) -> [CatalogueDefect] {
+        var found: [CatalogueDefect] = []
+        for known in base.edition(on: source.from).codeLists where known.lastDay != nil {
+            let names = known.codes.first?.attributes.filter { Int64($0.words.joined()) != nil }.map(\.name) ?? []
+            guard !names.isEmpty, let codes = edition.codeList(known.name)?.codes else { continue }
+            for code in codes where !known.codes.contains(code) {
+                let isNumber = names.allSatisfy { Int64(code.attribute($0).joined(separator: " ")) ?? 0 > 0 }
+                let earlier = codes.filter { $0 != code && $0.from?.number ?? .min <= code.from?.number ?? .min }
+                let end = earlier.map { $0.to?.number ?? .max - 1 }.max()
+                guard !isNumber || end.map({ $0 + 1 != code.from?.number }) == true else { continue }
+                let reason = isNumber ? "overlaps the one before, or leaves a gap" : "has no valid number"
+                found.append(
+                    CatalogueDefect(
+                        file: "code_lists.json", place: "", reason: "the rate \(code.code) of \(known.name) \(reason)",
+                        remedy: isNumber
+                            ? "set its \"from\" to the day after the last \"to\""
+                            : "write \(names.joined(separator: ", ")) as a whole number above 0, in digits only"))
+            }
+        }
+        return found
     }
 
     // MARK: Alone
