@@ -72,7 +72,7 @@ struct BackupBench {
         return bytes
     }
 
-    /// Makes a backup of the keys and returns its file.
+    /// Makes a key backup and returns its file.
     ///
     /// - Parameter others: files that a node would not put there.
     @discardableResult
@@ -91,7 +91,7 @@ struct BackupBench {
         if let seed = Secret(Self.random(32)) { try keyring.plant(author: author, seed: seed) }
     }
 
-    /// Replaces the keys of later blocks, as a new authority does.
+    /// Replaces the keys of later blocks, as a new CA does.
     func rekey() throws {
         guard let seed = Secret(Self.random(32)) else { return }
         _ = try keyring.replace(by: [(4, KeyNode(replacing: 4, number: 1, from: seed))])

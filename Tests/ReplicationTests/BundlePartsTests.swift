@@ -4,7 +4,7 @@ import Vault
 
 @testable import Replication
 
-/// Parts in which a batch of a bundle is proposed, so that acts do not wait for all of it.
+/// Parts in which a batch of a bundle is proposed, so that administrative operations do not wait for all of it.
 @Suite struct BundlePartsTests {
     @Test(arguments: [[], [10], [500_000, 10, 500_000], Array(repeating: 7_000, count: 100)])
     func thePartsContinueEachOtherAndHoldEveryEntryOnce(sizes: [Int]) {

@@ -9,7 +9,7 @@ import Wire
 
 @testable import Replication
 
-/// Files of a copy of the leader's store at a follower, and the space that they need.
+/// Files of a Raft snapshot at a follower, and the space that they need.
 struct CopyReceiverTests {
     private let folder: TemporaryFolder
     private let staging: StagedStore
@@ -36,7 +36,7 @@ struct CopyReceiverTests {
         #expect(!SmallFile.exists(staging.indexPath))
     }
 
-    /// Regression: the follower asked for the space of a second copy, and fetched the copy again.
+    /// Regression: the follower asked for the space of a second snapshot, and fetched the snapshot again.
     @Test func aCompleteCopyIsUsedAfterARestart() throws {
         #expect(try !CopyReceiver.isWhole(copy, in: staging), "nothing was received")
         try TestFile.write([1, 2, 3], to: staging.path)
@@ -52,7 +52,7 @@ struct CopyReceiverTests {
         #expect(!staging.files.contains { SmallFile.exists($0) })
     }
 
-    /// Regression: each offer failed at the unreadable file, so the follower never got a copy.
+    /// Regression: each offer failed at the unreadable file, so the follower never got a snapshot.
     @Test func aCopyThatCannotBeReadIsDeleted() throws {
         // Reading a folder as a file fails, as reading a bad sector does. Only the link to the folder can be deleted.
         try FileManager.default.createSymbolicLink(atPath: staging.path, withDestinationPath: folder.url.path)

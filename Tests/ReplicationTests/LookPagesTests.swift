@@ -4,7 +4,7 @@ import Records
 import Testing
 import Wire
 
-/// Journal of a read with more subjects than one access entry can contain.
+/// Audit logging of a read with more subjects than one entry can hold.
 @Suite struct LookPagesTests {
     @Test(arguments: [0, 1, 16_384, 16_385, 20_000, 16 * 16_384 + 1])
     func everySubjectIsInAnEntryThatNodesCanRead(count: Int) throws {

@@ -4,7 +4,7 @@ import Transport
 
 @testable import Replication
 
-/// Order of the messages on a line between nodes of the centre.
+/// Order of the messages on a connection between nodes of the centre.
 struct MessageOrderTests {
     private func message(_ body: RaftMessage.Body) -> RaftMessage {
         RaftMessage(from: 1, to: 2, term: 3, body: body)

@@ -4,7 +4,7 @@ package import NodeBase
 import Storage
 import Vault
 
-/// Check of all backups in a folder. Without keys it compares every byte with the digests. With keys it also opens
+/// Check of all backups in a folder. Without keys it compares every byte with the digests. With keys it also decrypts
 /// every piece, lets SQLite check the database, and compares the keys with those that the data need.
 package struct BackupCheck {
     /// Result for one backup.
@@ -23,7 +23,7 @@ package struct BackupCheck {
 
     /// - Parameters:
     ///   - key: file with the private key; nil to compare only digests.
-    ///   - keys: file or folder with the backup of the keys.
+    ///   - keys: file or folder with the key backup.
     ///   - scratch: folder for a temporary copy of each database; nil to compare only bytes.
     package init(_ path: String, key: String?, keys: String?, scratch: String? = nil) throws(NodeError) {
         folder = BackupFolder(path)
@@ -54,7 +54,7 @@ package struct BackupCheck {
             var verdict = Verdict(head: head, place: place)
             do throws(NodeError) {
                 for number in [head.number] + head.uses {
-                    // Without this head, nobody could open the pieces.
+                    // This head holds the key that decrypts the pieces.
                     let source = try folder.head(of: number)
                     if intact[number] == nil { intact[number] = isIntact(source) }
                 }
@@ -76,8 +76,8 @@ package struct BackupCheck {
         return (verdicts, content.damaged)
     }
 
-    /// Opens every piece, and checks the database in a temporary file. Returns the reason if the database could not be
-    /// checked.
+    /// Decrypts every piece, and checks the database in a temporary file. Returns the reason if the database could not
+    /// be checked.
     private func read(_ backup: OpenedBackup, progress: (UInt64) -> Void) throws(NodeError) -> String? {
         try backup.read(.index) { _, _ in }
         let needed = backup.head.bytes + DiskSpace.needed

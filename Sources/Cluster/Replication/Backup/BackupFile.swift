@@ -2,7 +2,7 @@ import Contract
 import Glibc
 import NodeBase
 
-/// File of a backup, written in order and read at any place. Errors name the file.
+/// File of a backup, written in order and read at any offset. Errors name the file.
 final class BackupFile {
     let path: String
     private(set) var length: UInt64
@@ -91,7 +91,7 @@ final class BackupFile {
         try syncFolder(String(other[..<(other.lastIndex(of: "/") ?? other.startIndex)]))
     }
 
-    /// Makes the names in a folder durable. Shares of other machines can refuse this (`EINVAL`), because they do it by
+    /// Makes the names in a folder durable. Network file systems can refuse this (`EINVAL`), because they do it by
     /// themselves.
     static func syncFolder(_ path: String) throws(NodeError) {
         let descriptor = open(path.isEmpty ? "/" : path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)

@@ -23,7 +23,7 @@ package struct BackupFolder: Sendable {
 
     package init(_ path: String) { self.path = path }
 
-    /// Part of a path that stays equal for all ways to name a folder.
+    /// Returns the canonical form of a path, which is the same however the folder is named.
     static func real(_ path: String) -> String {
         let url = URL(fileURLWithPath: path).standardizedFileURL
         guard !FileManager.default.fileExists(atPath: url.path) else { return url.resolvingSymlinksInPath().path }
@@ -177,8 +177,8 @@ package struct BackupFolder: Sendable {
 
     /// Deletes older backups. Pieces that a remaining backup needs stay.
     ///
-    /// - Parameter oldKeys: moment of the newest data that the last backup of the keys opens, if they are not the
-    ///   newest of all. They stay, too.
+    /// - Parameter oldKeys: time of the newest data backup that the last key backup decrypts, if newer data exist. That
+    ///   data backup is also kept.
     /// - Returns: names of the deleted backups.
     package func prune(keep: Int, oldKeys: UInt64? = nil) throws(NodeError) -> [String] {
         let backups = try content().backups

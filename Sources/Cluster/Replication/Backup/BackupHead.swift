@@ -26,7 +26,7 @@ package struct BackupOwner: Codable, Hashable, Sendable {
     }
 }
 
-/// Head of a backup (`head.json`). Everybody can read it. A restore proves that the node has written it.
+/// Plaintext header of a backup (`head.json`). A restore verifies that the node wrote it.
 package struct BackupHead: Codable, Hashable, Sendable {
     static let format = 1
 
@@ -36,7 +36,7 @@ package struct BackupHead: Codable, Hashable, Sendable {
     package var owner: BackupOwner
     /// Last entry of a territory's log, or last applied index of the centre's Raft log.
     package var position: UInt64
-    /// Moment that the backup shows, in milliseconds since 1970.
+    /// Time of the backed-up state, in milliseconds since 1970.
     package var moment: UInt64
     package var program: String
     package var level: UInt32
@@ -46,7 +46,7 @@ package struct BackupHead: Codable, Hashable, Sendable {
     /// Numbers of the earlier backups whose pieces this one needs.
     package var uses: [UInt32]
     /// Search index of the node, so that a restored node need not make it again. Nil if it was not complete, and below
-    /// level 4, because older programs do not know this member.
+    /// level 4, because older releases do not know this member.
     package var index: Index?
     /// SHA-256 of the files `table` and `pieces`.
     var tableDigest: String
@@ -117,7 +117,7 @@ package struct BackupHead: Codable, Hashable, Sendable {
     }
 }
 
-/// Part of a backup's head that only the private key opens.
+/// Part of a backup's head that only the private key decrypts.
 struct BackupContent: Codable, Sendable {
     /// Key of this backup's pieces, in hexadecimal.
     var key: String
@@ -134,7 +134,7 @@ struct BackupContent: Codable, Sendable {
     struct Needs: Codable, Hashable, Sendable {
         /// Text of the `KeyMark`.
         var mark: String
-        /// Number of replacements of the authority that the node had followed.
+        /// Number of CA rotations that the node had applied.
         var replacements: UInt32
     }
 

@@ -3,8 +3,8 @@ import Foundation
 package import NodeBase
 package import Vault
 
-/// Half of the key pair of backups, as a line of text. Nodes hold only the public half. The private half, which opens
-/// backups, is kept elsewhere.
+/// Half of the key pair of backups, as a line of text. Nodes hold only the public half. The private half, which
+/// decrypts backups, is kept elsewhere.
 package enum BackupKey: Hashable, Sendable {
     case shared([UInt8])
     case secret(Secret)
@@ -24,7 +24,7 @@ package enum BackupKey: Hashable, Sendable {
 
     package var publicHalf: BackupKey { .shared(publicKey) }
 
-    /// The last part is a checksum. A backup under a mistyped public key could never be opened.
+    /// The last part is a checksum. A backup under a mistyped public key could never be decrypted.
     package var text: String {
         let (head, bytes) =
             switch self {

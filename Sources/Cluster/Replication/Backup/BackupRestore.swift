@@ -8,8 +8,8 @@ import StoreBase
 import TerritoryShard
 import Vault
 
-/// Restore of a node from a backup into a new directory. The result looks like copied files to the checks at a start,
-/// so a node never continues from an older state as if it were the newest.
+/// Restores a node from a backup into a new directory. The startup checks treat the result as copied files, so a node
+/// never mistakes an older state for the newest.
 package struct BackupRestore {
     /// Latest moment or position that the restored node may show.
     package enum Limit: Hashable, Sendable {
@@ -37,7 +37,7 @@ package struct BackupRestore {
     ///
     /// - Parameters:
     ///   - key: file with the private key.
-    ///   - keysPath: file or folder with the backup of the keys.
+    ///   - keysPath: file or folder with the key backup.
     package init(
         from path: String, key: String, keys keysPath: String, limit: Limit?
     ) throws(NodeError) {
@@ -71,9 +71,9 @@ package struct BackupRestore {
         self.backup = backup
     }
 
-    /// Throws if the keys do not open the data.
+    /// Throws if the keys do not decrypt the data.
     ///
-    /// - Parameter fitting: returns the newest data that the keys open.
+    /// - Parameter fitting: returns the newest data that the keys decrypt.
     private static func checkKeys(
         _ keys: OpenedKeys, for content: BackupContent, fitting: () -> BackupHead?
     ) throws(NodeError) {
@@ -288,10 +288,11 @@ package struct BackupRestore {
         }
     }
 
-    /// Notes that the given keys open the restored data. Otherwise `--keep` could delete the only data that they open.
+    /// Notes that the given keys decrypt the restored data. Otherwise `--keep` could delete the only data that they
+    /// decrypt.
     private func noteKeys(_ directory: NodeDirectory) throws(NodeError) {
         var last = LastBackup()
-        // Keys that lack passwords must not pass for complete ones.
+        // Keys that lack passwords must not be mistaken for complete ones.
         let mark = backup.content.needs.map {
             keys.areComplete(for: backup.content) ? $0.mark : String(KeyMark(text: $0.mark).dataPart)
         }

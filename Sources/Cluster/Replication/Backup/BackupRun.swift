@@ -51,8 +51,8 @@ package struct BackupRun: Sendable {
         return answer
     }
 
-    /// Notes whether SQLite has found damage in the store or finds it in the keyring, and throws if so. A backup of
-    /// damaged data would replace the last sound one.
+    /// Records whether SQLite found damage in the store or the keyring, and throws if it did. A backup of damaged data
+    /// would replace the last intact one.
     func judge(_ findings: [String]) throws {
         let found =
             try findings.first.map { ("store.sqlite", $0) }
@@ -79,7 +79,7 @@ package struct BackupRun: Sendable {
     ) throws {
         let directory = files.directory
         var last = LastBackup.load(directory)
-        // The store is held already, so the keys of this moment open all of it.
+        // The store's state is already pinned, so the current keys decrypt all of it.
         let replacements = try files.replacements()
         let mark = try files.keyring.mark(replacements: replacements)
         try files.keyring.noteMark(mark)
@@ -115,7 +115,7 @@ package struct BackupRun: Sendable {
         answer.deleted = try order.folder.prune(keep: keep, oldKeys: last.oldKeys(present))
     }
 
-    /// Backs up the keys after the data, so that they open everything in it.
+    /// Backs up the keys after the data, so that they decrypt everything in it.
     private func writeKeys(to folder: String, keep: Int?, _ last: inout LastBackup) throws {
         let (mark, now) = (try files.keyMark(), SystemClock.wallMilliseconds)
         let head = KeysFile.Head(

@@ -158,8 +158,8 @@ package struct BackupWriter {
         head.note(source.part, bytes: source.length, tableDigest: tableDigest.digest.hex)
     }
 
-    /// Reads the new files from the disk, opens every new piece, and compares it with its name. The pieces of earlier
-    /// backups were compared when this one referred to them.
+    /// Reads the new files from the disk, decrypts every new piece, and compares it with its name. The pieces of
+    /// earlier backups were compared when this one referred to them.
     private func readBack(
         _ part: BackupPart, _ partial: String, _ key: Secret, _ head: BackupHead
     ) throws(NodeError) {

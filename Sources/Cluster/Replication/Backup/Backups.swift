@@ -12,12 +12,12 @@ import Synchronization
 import TerritoryShard
 import Wire
 
-/// Maker of backups of a running node, one at a time. It reads the store itself beside the turns, so the node's disk
-/// needs no room for a copy. What turns store meanwhile waits in the write-ahead log.
+/// Makes online backups, one at a time. A backup reads the store's file concurrently with the event loop, so the node's
+/// disk needs no space for a copy. Meanwhile, new writes stay in the write-ahead log.
 package final class Backups: Sendable {
     typealias Held = BackupRun.Held
 
-    /// Holds the store. Calls `goesOn` while it waits, which throws if the node stops.
+    /// Pins the current state of the store's file. Calls `goesOn` while it waits, which throws if the node stops.
     typealias Holding = @Sendable (_ goesOn: @escaping @Sendable () throws(StorageError) -> Void) async throws -> Held
 
     private struct State {
@@ -67,8 +67,8 @@ package final class Backups: Sendable {
         handlers[.showBackup] = { _ throws(NodeError) in .value(self.answer) }
     }
 
-    /// Runs long calculations on a thread of their own, to which the system gives less time than to turns. The thread
-    /// must not write to the node's databases, because turns would wait for it.
+    /// Runs long calculations on a thread of their own, to which the system gives less time than to the event loop. The
+    /// thread must not write to the node's databases, because turns would wait for it.
     private static func withLowPriority(_ body: @escaping @Sendable () throws -> Void) async throws {
         try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<Void, any Error>) in
             let thread = Thread {
@@ -170,7 +170,7 @@ package final class Backups: Sendable {
 
     /// Holds the index and then the store, so that the index has no entry that the store lacks.
     private func hold() async throws -> Held {
-        // An older program could not restore a backup with an index.
+        // An older release could not restore a backup with an index.
         let mayHaveIndex = level.current >= .fourth
         let index = try await Self.inBackground { [self] () throws -> HeldFile? in
             guard mayHaveIndex else { return nil }
@@ -197,7 +197,7 @@ package final class Backups: Sendable {
         do {
             return try check.run()
         } catch {
-            // The watch has perhaps ended the check.
+            // `watchSpace` may have interrupted the check.
             try checkSpace()
             throw error
         }

@@ -14,8 +14,8 @@ extension CentreNode {
     nonisolated func holdForBackup(
         goesOn: @escaping @Sendable () throws(StorageError) -> Void
     ) async throws -> Backups.Held {
-        // A sole node cuts its log at the durable index, so the log is held until its head is known. Other groups
-        // always keep enough of the log, and there only `CopySender` holds it.
+        // A single node compacts its log up to the durable index, so compaction is paused until the head is known.
+        // Larger groups always retain enough of the log, and there only `CopySender` pauses compaction.
         let isAlone = (published.membership?.members.count ?? 0) < 2
         if isAlone { give(.holdLog(true)) }
         defer { if isAlone { give(.holdLog(false)) } }

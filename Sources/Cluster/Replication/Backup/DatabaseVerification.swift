@@ -3,7 +3,7 @@ import Foundation
 package import NodeBase
 import Storage
 
-/// SQLite's own check of the databases of a stopped node, and the way to mend their indexes.
+/// Runs SQLite's integrity check on the databases of a stopped node, and repairs their indexes.
 package struct DatabaseVerification {
     let directory: NodeDirectory
 
@@ -46,7 +46,7 @@ package struct DatabaseVerification {
         }
     }
 
-    /// Mends damaged indexes. Returns what was done to each damaged file. Throws if a table is damaged.
+    /// Repairs damaged indexes. Returns what was done to each damaged file. Throws if a table is damaged.
     package func repair() throws(NodeError) -> [String] {
         let lock = try NodeError.translated(DirectoryLock(directory: directory.root.path))
         defer { _ = lock }

@@ -36,21 +36,21 @@ package struct KeysFile: Sendable {
 
     package let path: String
     package let head: Head
-    /// Place of the envelope in the file. It is read only when it is opened, because a folder can hold many files.
+    /// Offset of the envelope in the file. It is read only when it is decrypted, because a folder can hold many files.
     private let envelopeStart: UInt64
     private static let headLimit: UInt64 = 1 << 20
 
     static let certificateName = "tls/cert.pem"
 
-    /// Returns the number of earlier authorities in a node's chain of certificates (`Identity.replacements`).
+    /// Returns the number of earlier CAs in a node's chain of certificates (`Identity.replacements`).
     static func replacements(in chain: [UInt8]) -> UInt32 {
         UInt32(max(0, NodeCertificates.certificates(String(decoding: chain, as: UTF8.self)).count / 2 - 1))
     }
 
     // MARK: Writing
 
-    /// Returns the files that open a node's data. Throws if the operator's secret was changed since the node's start:
-    /// nobody could open the keys with it.
+    /// Returns the files that decrypt a node's data. Throws if the operator's secret was changed since the node's
+    /// start: nobody could decrypt the keys with it.
     static func files(_ opened: OpenedFiles) throws(NodeError) -> Files {
         let directory = opened.directory
         let image = try NodeError.translated(opened.keyring.image())

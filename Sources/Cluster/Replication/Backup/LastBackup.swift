@@ -21,9 +21,9 @@ package struct LastBackup: Codable, Hashable, Sendable {
         var place: String
         /// Text of its `KeyMark`; nil if a program before the fifth release has made it.
         var mark: String?
-        /// Moment of the newest data that it opens; nil if that is the last data before it.
+        /// Time of the newest data backup that these keys decrypt; nil if that is the last one made before them.
         var opens: UInt64?
-        /// Moment and place of the oldest backup of the keys that existed beside it; nil if they are not known.
+        /// Moment and place of the oldest key backup that existed beside it; nil if they are not known.
         var oldest: UInt64?
         var oldestPlace: String?
     }
@@ -70,7 +70,7 @@ package struct LastBackup: Codable, Hashable, Sendable {
         try NodeError.translated(directory.write(bytes, to: directory.lastBackup))
     }
 
-    /// Moment of the oldest known backup of the keys, which opens all data that were destroyed since; 0 for none.
+    /// Moment of the oldest known key backup, which decrypts all data that were destroyed since; 0 for none.
     var oldestKeys: UInt64 { keys.map { $0.oldest ?? $0.moment } ?? 0 }
 
     var answer: LastBackupAnswer? {
@@ -108,7 +108,7 @@ package struct LastBackup: Codable, Hashable, Sendable {
         }
     }
 
-    /// Returns a warning if no backup of the keys opens everything; otherwise nil.
+    /// Returns a warning if no key backup decrypts everything; otherwise nil.
     ///
     /// - Parameter present: mark of the keys that the node has now.
     func keyWarning(_ present: KeyMark) -> String? {
@@ -125,16 +125,16 @@ package struct LastBackup: Codable, Hashable, Sendable {
 
     private static let keysRemedy = "Back them up: `esep backup create --keys-to`."
 
-    /// Returns the moment of the newest data that the last backup of the keys opens; nil if it opens everything.
+    /// Returns the moment of the newest data that the last key backup decrypts; nil if it decrypts everything.
     func oldKeys(_ present: KeyMark) -> UInt64? {
         guard let keys, keys.mark != present.text else { return nil }
-        // Earlier releases counted `opens` on after a replacement of the authority.
+        // Earlier releases kept advancing `opens` after a CA rotation.
         return keys.mark == nil ? keys.moment : keys.opens ?? keys.moment
     }
 }
 
 extension NodeStatusAnswer {
-    /// Adds the last backup, and warnings if it is old or cannot be opened.
+    /// Adds the last backup, and warnings if it is old or cannot be decrypted.
     package mutating func add(_ last: LastBackup, _ files: OpenedFiles) {
         backup = last.answer
         damage = last.damage?.answer

@@ -3,7 +3,7 @@ import NodeBase
 import Storage
 import Vault
 
-/// Backup that the private key and a backup of the keys have opened. Its head was written by a node with these keys.
+/// Backup that was decrypted with the private key and a key backup. A node with these keys wrote its head.
 struct OpenedBackup {
     let folder: BackupFolder
     let head: BackupHead
@@ -61,17 +61,17 @@ struct OpenedBackup {
     }
 }
 
-/// Keys of a node from their backup, opened for a restore.
+/// Keys of a node from their backup, decrypted for a restore.
 struct OpenedKeys {
     let file: KeysFile
     let files: KeysFile.Files
     let sealing: PieceSealing
-    /// Number of replacements of the authority that the node had followed.
+    /// Number of CA rotations that the node had applied.
     let replacements: UInt32
-    /// Marks of all data that these keys open.
+    /// Marks of all data that these keys decrypt.
     private let marks: Set<KeyMark>
 
-    /// Returns true if the keys open all data of a backup.
+    /// Returns true if the keys decrypt all data of a backup.
     func open(_ content: BackupContent) -> Bool {
         guard let needs = content.needs else { return missingAuthors(of: content).isEmpty }
         return marks.contains { $0.dataPart == KeyMark(text: needs.mark).dataPart }

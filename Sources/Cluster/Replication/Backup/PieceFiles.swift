@@ -44,16 +44,16 @@ final class PieceFiles {
 }
 
 /// Pieces of one part of the newest backup, to which the next backup can refer. A page of a database never changes its
-/// place, so only the piece in the same place is compared.
+/// offset, so only the piece in the same offset is compared.
 struct EarlierPieces {
     private var rows: PieceRows
     private let files: PieceFiles
-    /// Backups to which no new backup refers. Some have a damaged head, which holds the key of their pieces. For
-    /// others, most pieces are outdated: they can then be deleted some day, although a few pieces are still in use.
+    /// Backups whose pieces are not reused. Either the head, which holds the key of the pieces, is damaged, or most
+    /// pieces are outdated. Storing the few live pieces again lets such a backup be deleted eventually.
     private let worn: Set<UInt32>
 
     /// Returns nil if no backup can be used. A backup under another public key cannot, because the new private key
-    /// would not open its pieces.
+    /// would not decrypt its pieces.
     init?(
         _ part: BackupPart, in folder: BackupFolder, publicKey: [UInt8], _ sealing: PieceSealing
     ) throws(NodeError) {

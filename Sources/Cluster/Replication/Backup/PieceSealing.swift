@@ -15,7 +15,7 @@ package struct PieceSealing: Sendable {
 
     func name(of piece: [UInt8]) -> Token { names.token("backup piece", bytes: piece) }
 
-    /// Returns the proof that a node with this keyring has written these bytes.
+    /// Returns the MAC that proves that a node with this keyring has written these bytes.
     func proof(of head: [UInt8]) -> String { names.token("backup head", bytes: head).hex }
 
     /// Returns a value that all backups under this keyring share.
@@ -23,7 +23,7 @@ package struct PieceSealing: Sendable {
 
     /// - Parameters:
     ///   - key: key of this backup, which encrypts nothing else.
-    ///   - offset: place in the backup's file of pieces. It serves as nonce, because no two pieces share it.
+    ///   - offset: offset in the backup's file of pieces. It serves as nonce, because no two pieces share it.
     static func seal(
         _ piece: [UInt8], _ name: Token, key: Secret, offset: UInt64
     ) throws(NodeError) -> [UInt8] {
@@ -35,7 +35,7 @@ package struct PieceSealing: Sendable {
         }
     }
 
-    /// Returns the piece, or nil if key, name or place are wrong or the bytes were changed.
+    /// Returns the piece, or nil if key, name or offset are wrong or the bytes were changed.
     func open(_ stored: [UInt8], _ row: PieceRow, key: Secret, rawLength: Int) -> [UInt8]? {
         guard stored.starts(with: Self.nonce(row.offset)),
             let packed = try? EpochKey(number: 0, key: key).unwrap(stored, name: Self.label(row.name)),

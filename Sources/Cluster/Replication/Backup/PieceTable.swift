@@ -1,18 +1,19 @@
 import NodeBase
 import Vault
 
-/// Row of a backup's table: name, place and checksum of one piece of the store. The rows are in the order of the store.
+/// Row of a backup's table: name, offset and checksum of one piece of the store. The rows are in the order of the
+/// store.
 struct PieceRow: Hashable, Sendable {
     /// Length of a piece of the store. The last piece can be shorter.
     static let pieceBytes = 64 << 10
     /// Length of a row in the file.
     static let bytes = 40
 
-    /// Name under the node's secret key. Equal pieces have equal names.
+    /// Keyed hash of the piece under the node's secret. Equal pieces have equal names.
     var name: Token
     /// First 8 bytes of SHA-256 over the stored bytes. The node compares them without the private key.
     var sum: UInt64
-    /// Number of the backup that holds the piece, place in its file of pieces, and stored length.
+    /// Number of the backup that holds the piece, offset in its file of pieces, and stored length.
     var source: UInt32
     var length: UInt32
     var offset: UInt64

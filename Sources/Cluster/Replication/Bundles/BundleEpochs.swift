@@ -7,8 +7,8 @@ import Roles
 import Storage
 import Vault
 
-/// Keys to which territories seal their bundles. Each epoch has one. A quorum stores its private key before the epoch
-/// begins.
+/// Keys to which territories encrypt their bundles. Each epoch has one. A quorum stores its private key before the
+/// epoch begins.
 package struct BundleEpochs {
     let store: CentreStore
     let node: CentreNode

@@ -9,10 +9,10 @@ import Wire
 
 /// Logs that a bundle delivers for other nodes of its territory (design, "Partners").
 ///
-/// A part that cannot be taken is skipped, because the node's own entries must arrive in any case. The receipt tells
+/// A part that cannot be imported is skipped, because the node's own entries must arrive in any case. The receipt tells
 /// the node where the centre's log ends, and its next bundle continues there.
 extension BundleImports {
-    /// Proposes the entries of a copy that continue the centre's log.
+    /// Proposes those entries of another node's log that continue the centre's copy of that log.
     func take(_ piece: BundledBatch, carriedBy carrier: CentreSeat) async throws(NodeError) {
         guard let seat = try absent(piece.author, beside: carrier), piece.first <= seat.frontier + 1, piece.isWhole,
             case .continues(let batch, let previous) = piece.rest(after: seat.log(.absent).frontier)
@@ -21,7 +21,8 @@ extension BundleImports {
         _ = await propose(batch, previous: previous, downlinkTaken: 0)
     }
 
-    /// Returns a report on the numbers of another log as it is proposed; nil if the centre does not wait for it.
+    /// Prepares a partner's report of another log's confirmed numbers for proposal. Returns nil if the centre is not
+    /// waiting for that report.
     func report(
         _ told: ReceivedNumbers, carriedBy carrier: CentreSeat, answering notice: RecoveryNotice?
     ) throws(NodeError) -> ReceivedNumbers? {

@@ -14,7 +14,7 @@ import Wire
 /// Reports take effect at the import. Requests are stored, and answered when a receipt is written: by then all files of
 /// the bundle are here, in whatever order they came. Each answer can be repeated, because a receipt can be lost.
 extension BundleImports {
-    /// Bytes of former logs in one receipt. The file must fit on a stick with FAT, which ends at 4 GiB.
+    /// Bytes of former logs in one receipt. The file must fit on removable media with FAT, which limits files to 4 GiB.
     private static let formerBytesMost: UInt64 = 2 << 30
 
     // MARK: Reports
@@ -73,7 +73,7 @@ extension BundleImports {
 
     // MARK: Answers
 
-    /// Place in the parts of a receipt that follow the first one.
+    /// Cursor over the parts of a receipt after the first.
     private struct Step {
         /// Author that wrote the requests. After a new seat, it is the previous one.
         var asker: UInt64
@@ -176,7 +176,7 @@ extension BundleImports {
         }
         let frame = try sealed(BundleMessages([.uplink(verdict)]), part: 3, for: seat.author.number, reply)
         var part = BundlePartAnswer(author: seat.author.number, messages: frame)
-        // Positions of the downlink mean other items at the node until it has read the notice.
+        // Until the node reads the recovery notice, its downlink positions refer to different items.
         if case .recovered = verdict { (part.isFinal, part.next) = (true, Self.reportAdvice(seat)) }
         if case .refused(let refusal) = verdict {
             (part.isFinal, part.next) = (true, "The receipt refuses \(seat.name): \(refusal.reason).")
@@ -184,10 +184,10 @@ extension BundleImports {
         return part
     }
 
-    /// Lets the role decide on a new seat as it does for a line.
+    /// Lets the role decide on a new seat as it does for a connection.
     ///
-    /// - Returns: the seat, or the refusal of a log that has ended. Other refusals are thrown: they can pass before the
-    ///   receipt arrives.
+    /// - Returns: the seat, or the refusal of a log that has ended. Other refusals are thrown: they can cease to apply
+    ///   before the receipt arrives.
     private func reseat(_ reseat: Reseat, _ seat: CentreSeat, _ peer: CentrePeer) async throws(NodeError)
         -> UplinkMessage
     {
@@ -208,7 +208,7 @@ extension BundleImports {
         return answer
     }
 
-    /// Returns the stored requests of an author. Nil if there are none, or if no key opens them: the receipt then
+    /// Returns the stored requests of an author. Nil if there are none, or if no key decrypts them: the receipt then
     /// brings the key for the next bundle.
     func requests(of author: UInt32) async throws(NodeError) -> (signer: PeerCertificate, said: BundleMessages)? {
         guard let frame = try await desk.requests(of: author) else { return nil }

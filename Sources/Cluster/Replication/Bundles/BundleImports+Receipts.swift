@@ -67,7 +67,7 @@ extension BundleImports {
         _ what: BundleFrame.What, _ body: [UInt8], _ first: UInt64, _ last: UInt64, for author: UInt32,
         _ reply: BundleStore.Reply
     ) throws(NodeError) -> [UInt8] {
-        // The last five have room in a frame. A node that missed more replacements needs a line.
+        // A frame has room for the last five CA rotations. A node that missed more must connect to the centre.
         let successions = Array(own.identity.successions.prefix(5))
         let head = BundleSealing.Head(
             what: what, cluster: authority.cluster, author: author, first: first, last: last,
@@ -78,8 +78,7 @@ extension BundleImports {
         }.bytes
     }
 
-    /// Returns the credentials with which officers sign in at a territory without a line. Only its present node gets
-    /// them.
+    /// Returns the credentials with which officers sign in at an offline territory. Only its present node gets them.
     private func credentials(for seat: CentreSeat) throws(NodeError) -> KeyringCopy? {
         let officers = law.current.officers.list
         guard !officers.isEmpty, seat.closed.isEmpty else { return nil }

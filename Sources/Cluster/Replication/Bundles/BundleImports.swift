@@ -13,7 +13,7 @@ import Vault
 package import Wire
 
 /// Import of bundles and export of receipts at the centre. Entries from a bundle are checked, staged, and proposed in
-/// the same way as batches from a line.
+/// the same way as batches from a connection.
 package struct BundleImports {
     let store: CentreStore
     let node: CentreNode
@@ -29,7 +29,7 @@ package struct BundleImports {
     let rollbacks: RollbackWatch
     /// Stores a node's report about itself, with the end of its log.
     let takeReport: @Sendable (NodeReport, Hello?, CentrePeer, Greeting) -> Void
-    /// Notes that a node uses a certificate of the present authority.
+    /// Notes that a node uses a certificate of the present CA.
     let noteRenewal: @Sendable (PeerCertificate) -> Void
 
     package init(
@@ -134,7 +134,7 @@ package struct BundleImports {
         return view
     }
 
-    /// Reads the certificate of a node. An earlier authority may have signed it.
+    /// Reads the certificate of a node. An earlier CA may have signed it.
     func certificate(_ der: [UInt8]) throws(TransportError) -> PeerCertificate {
         let identity = own.identity
         return try PeerCertificate(
@@ -174,7 +174,7 @@ package struct BundleImports {
         case .continues(let rest, let before): (batch, previous) = (rest, before)
         }
         var outcome = await propose(batch, previous: previous, downlinkTaken: 0)
-        // The leader decides on an edition that the same bundle has brought back within a second or so.
+        // The same bundle may have restored a lost edition. The leader decides on it within about a second.
         for _ in 0..<20 {
             guard case .rejected(let reason) = outcome, reason.hasPrefix(CentreStore.editionIsLost),
                 try NodeError.translated(store.returnedActCount()) > 0
@@ -198,8 +198,8 @@ package struct BundleImports {
         }
     }
 
-    /// Passes a batch to the turns in parts, so that acts wait for one part only. Returns the outcome of the last part,
-    /// or of the first that is not accepted.
+    /// Passes a batch to the event loop in parts, so that administrative operations wait for one part only. Returns the
+    /// outcome of the last part, or of the first that is not accepted.
     func propose(_ batch: Batch, previous: Digest, downlinkTaken: UInt64) async -> CarriedOutcome {
         var outcome = CarriedOutcome.notNow
         for (part, previous) in Self.parts(of: batch, previous: previous) {
@@ -262,12 +262,12 @@ package struct BundleImports {
         guard seat.closed.isEmpty else { throw NodeError(.refused, "\(seat.closed).", field: "bundle") }
         let certificate = try signer(of: frame, seat)
         let secret = try await secret(for: frame, seat)
-        // The signature proves that the bytes are unchanged. So only another key can fail to open them.
+        // The signature proves that the bytes are unchanged. So only another key can fail to decrypt them.
         guard let body = try? BundleSealing.body(of: frame, with: secret) else {
             throw try await lostKey(of: frame, seat)
         }
-        // A node without a line gets its next certificate late. So a bundle is valid if the certificate was valid when
-        // the node wrote the bundle.
+        // An offline node gets its next certificate late. So a bundle is valid if the certificate was valid when the
+        // node wrote the bundle.
         guard
             certificate.life.isValid(at: frame.wallMilliseconds / 1000)
                 || certificate.life.isValid(at: SystemClock.wallMilliseconds / 1000)
@@ -323,7 +323,7 @@ package struct BundleImports {
             throw .foreignBundle(
                 "author \(frame.author) is \(seat.name) of \(seat.territory), but \(certificate.name) has signed it")
         }
-        // A thief of an earlier authority's key can sign for every name, but not with the key that the log has.
+        // A stolen key of an earlier CA can certify any name. The thief still lacks the node key that the log records.
         guard !law.current.authority.isRefused(certificate.keyDigest.hex),
             authority.hasSigned(certificate) || seat.key != nil
         else {
@@ -337,7 +337,7 @@ package struct BundleImports {
         return certificate
     }
 
-    /// Returns the key that opens this frame. Its signature is already checked.
+    /// Returns the key that decrypts this frame. Its signature is already checked.
     ///
     /// Throws for an unknown or closed epoch. The reply key of the frame is stored all the same, because the node gets
     /// the newer key with a receipt.
@@ -361,8 +361,8 @@ package struct BundleImports {
         return held
     }
 
-    /// Stores the reply key of a frame that no key of this centre opens, and returns the error. The key was lost when
-    /// the centre was restored from an older backup.
+    /// Stores the reply key of a frame that no key of this centre decrypts, and returns the error. The key was lost
+    /// when the centre was restored from an older backup.
     private func lostKey(of frame: BundleFrame, _ seat: CentreSeat) async throws(NodeError) -> NodeError {
         try await desk.keepReply(of: frame)
         let last = try NodeError.translated(store.bundleEpochs().last?.number ?? 0)

@@ -7,7 +7,7 @@ import Roles
 import Storage
 import Wire
 
-/// Background task of a node of the centre for bundles and for the lines of territories.
+/// Background task of a node of the centre for bundles and for the connections of territories.
 package struct BundleRounds {
     let store: CentreStore
     let node: CentreNode
@@ -15,7 +15,7 @@ package struct BundleRounds {
     let desk: BundleStore
     let imports: BundleImports
     let logger: Logger
-    /// Transfers the records of closed bodies to their successors.
+    /// Transfers the records of closed offices to their successors.
     let handOverClosed: @Sendable () async throws -> Void
 
     package init(
@@ -31,14 +31,14 @@ package struct BundleRounds {
         self.handOverClosed = handOverClosed
     }
 
-    /// Repeats four tasks every second: delete the keys of closed epochs, transfer the records of closed bodies,
-    /// propose staged entries, and tell territories a new level. A line can have brought the entries that were missing
-    /// before them.
+    /// Repeats four tasks every second: delete the keys of closed epochs, transfer the records of closed offices,
+    /// propose staged entries, and announce a new level to territories. The gap before staged entries may have been
+    /// filled over a connection.
     func tendBundles() async {
         while !Task.isCancelled {
             do {
                 try await Task.sleep(for: .seconds(1))
-                // Territories learn the level from the greeting of a line, and a good line can stay open for weeks.
+                // Territories learn the level from the greeting, and a stable connection can stay open for weeks.
                 node.lines.renew(for: store.levelInForce.current)
                 try keys.dropClosed(store.bundleEpochs())
                 try await handOverClosed()
@@ -58,7 +58,7 @@ package struct BundleRounds {
         }
     }
 
-    /// Deletes the requests of nodes that use their new seats. The seed in a request opens all blocks of that seat.
+    /// Deletes the requests of nodes that use their new seats. The seed in a request decrypts all blocks of that seat.
     private func dropAnsweredRequests() async throws {
         let seats = try store.seats()
         let used = Set(seats.filter { $0.frontier > 0 }.map(\.author))

@@ -4,7 +4,7 @@ package import Transport
 package import Vault
 package import Wire
 
-/// Writer and reader of bundle frames. The body is compressed with LZ4, sealed in an envelope, and signed.
+/// Writer and reader of bundle frames. The body is compressed with LZ4, encrypted in an envelope, and signed.
 package enum BundleSealing {
     /// Name for the error of a closure. The compiler does not count such an error as a use of its import.
     package typealias SigningError = TransportError

@@ -6,8 +6,8 @@ import Uplink
 import Vault
 import Wire
 
-/// Folder `bundles` of a centre's node. It contains staged frames, still sealed, and for each author the reply key of
-/// the next receipt. All files are durable before a function returns. After a restart every frame in the folder is
+/// Folder `bundles` of a centre's node. It contains staged frames, still encrypted, and for each author the reply key
+/// of the next receipt. All files are durable before a function returns. After a restart every frame in the folder is
 /// staged.
 ///
 ///     AUTHOR-FIRST-LAST-DIGEST.frame   a frame; the digest is the beginning of its SHA-256
@@ -27,7 +27,7 @@ package actor BundleStore {
 
     private let folder: String
     private var staged: [UInt32: BundleStaging]?
-    /// Last part of each author's report that was taken, and the time of its export.
+    /// Last part of each author's report that was imported, and the time of its export.
     private var reported: [UInt32: (time: UInt64, part: UInt64)] = [:]
     /// Lets one caller after another change the folder.
     let access = SerialAccess(waitingMost: 64)
@@ -96,7 +96,7 @@ package actor BundleStore {
 
     /// Stores the reply key and the requests of a frame, unless newer ones are stored. Frames can arrive in any order.
     ///
-    /// - Parameter heir: new author of the frame's node, whose receipts are sealed to the same key.
+    /// - Parameter heir: new author of the frame's node, whose receipts are encrypted to the same key.
     func keepReply(of frame: BundleFrame, for heir: UInt32? = nil) throws(NodeError) {
         // This makes the folder if it does not exist.
         _ = try all()
@@ -135,8 +135,8 @@ package actor BundleStore {
         if FileManager.default.fileExists(atPath: path) { try NodeError.translated(SmallFile.remove([path])) }
     }
 
-    /// Returns true if the earlier parts of a frame's report were taken. Its last part ends the centre's wait, so none
-    /// may be left out. A report begins with part 2.
+    /// Returns true if the earlier parts of a frame's report were imported. Its last part ends the centre's wait, so
+    /// none may be left out. A report begins with part 2.
     func continuesReport(_ frame: BundleFrame) -> Bool {
         frame.first <= 2
             || reported[frame.author].map { $0.time == frame.wallMilliseconds && $0.part + 1 >= frame.first } ?? false

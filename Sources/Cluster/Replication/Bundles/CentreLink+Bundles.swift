@@ -5,7 +5,7 @@ import Storage
 import Transport
 package import Wire
 
-/// Messages of bundles that concern the node and not its log. A line has the same ones.
+/// Messages of bundles that concern the node and not its log. The same messages are sent over connections.
 extension CentreLink {
     package var currentLevel: Level { level.current }
 

@@ -8,7 +8,7 @@ import TerritoryShard
 import Transport
 import Wire
 
-/// Change of this node to a new authority, after a decision has replaced the one before.
+/// Switches this node to the new certificate authority (CA) after a decision has rotated it.
 package final class AuthorityAdoption: Sendable {
     private let law: LawInForce
     private let own: OwnCertificate
@@ -17,7 +17,7 @@ package final class AuthorityAdoption: Sendable {
     private let keys: CentreKeys
     private let restart: CentreRestart
     private let logger: Logger
-    /// Applied index and time at which this node noticed the replacement of the authority.
+    /// Applied index and time at which this node noticed the CA rotation.
     private let replacedAuthority = Mutex<(at: LogIndex, since: ContinuousClock.Instant)?>(nil)
 
     package init(
@@ -35,11 +35,11 @@ package final class AuthorityAdoption: Sendable {
 
     /// Time for which a node waits until the other members know the decision.
     private static let longestWait = Duration.seconds(60)
-    /// Time in which the officer gets the answer to the request, before the node restarts.
+    /// Delay before the restart, so that the officer receives the response to the request.
     private static let courtesy = Duration.seconds(1)
 
-    /// Signs a certificate for this node with the key of the new authority, and restarts the node. Members with
-    /// different authorities refuse each other. So each one waits until all connected members know the decision.
+    /// Signs a certificate for this node with the key of the new CA, and restarts the node. Members with different CAs
+    /// refuse each other. So each one waits until all connected members know the decision.
     func followAuthority() throws {
         guard let change = law.current.authority.last, change.number > own.identity.replacements, !restart.wantsRestart
         else {
@@ -63,9 +63,9 @@ package final class AuthorityAdoption: Sendable {
 }
 
 extension CentreKeys {
-    /// Stores the keys of later blocks, and a certificate of a new authority for this node. The node must then restart.
+    /// Stores the keys of later blocks, and a certificate of a new CA for this node. The node must then restart.
     ///
-    /// - Returns: false if this node lacks the authority's key. Nothing was changed then.
+    /// - Returns: false if this node lacks the CA's key. Nothing was changed then.
     package func follow(_ change: AuthorityChange, _ own: OwnCertificate) throws -> Bool {
         guard let bytes = try secret(AuthorityKeys.name(of: change.key)) else { return false }
         let next = try AuthorityKeys(bytes: bytes)
@@ -75,7 +75,7 @@ extension CentreKeys {
         let renewed = try authority.renewed(try held.certificate, nowSeconds: SystemClock.wallSeconds)
         let chain = [renewed] + next.certificates + held.certificates.dropFirst()
         _ = try held.following(chain)
-        // The keys first: with a new certificate, this node gets entries that are sealed with them.
+        // The keys first: with a new certificate, this node gets entries that are encrypted with them.
         try replaceTrees(by: next)
         try own.follow(chain)
         return true

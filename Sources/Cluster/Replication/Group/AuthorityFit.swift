@@ -2,12 +2,12 @@ package import Records
 package import Storage
 package import Transport
 
-/// Comparison of the authority in a centre's log with the keys and the certificate of a node. They differ after a
-/// restore of data and keys from different days.
+/// Comparison of the CA in a centre's log with the keys and the certificate of a node. They differ after a restore of
+/// data and keys from different days.
 package struct AuthorityFit {
-    /// Sentences if the log names an authority whose key this node lacks; otherwise nil.
+    /// Warning if the log names a CA whose key this node lacks; otherwise nil.
     package private(set) var olderKeys: String?
-    /// Sentences if the log lacks a replacement that the certificate shows; otherwise nil. This is no fault at a member
+    /// Warning if the log lacks a CA rotation that the certificate shows; otherwise nil. This is normal for a member
     /// that is still catching up.
     package private(set) var olderData: String?
 

@@ -4,24 +4,24 @@ import Storage
 package import Transport
 import Vault
 
-/// Keys of an authority that has followed another one. Each node of the centre has them as one secret of its keyring.
+/// Keys of a certificate authority (CA) that a rotation created. Each centre node stores them as one keyring secret.
 package struct AuthorityKeys: Codable, Sendable {
-    /// Private key of the authority.
+    /// Private key of the CA.
     var keyPEM: String
-    /// Certificates in DER: the authority's own, and the one by which the authority before has named it.
+    /// Certificates in DER: the CA's own, and the one that the previous CA cross-signed.
     package var certificates: [[UInt8]]
-    /// Secret from which the keys of later blocks and the key of officers' passes follow.
+    /// Secret from which the keys of future blocks and the key for officers' session tokens are derived.
     package var seed: [UInt8]
-    /// Number of the replacement, counted from 1.
+    /// Number of the rotation, counted from 1.
     var number: UInt32
-    /// Last author at the time of the replacement. Later ones bring seeds of their own.
+    /// Last author at the time of the rotation. Later ones bring seeds of their own.
     var lastAuthor: UInt32
 
-    /// Largest number of replacements that also replace the keys of blocks. Each one leaves half of the numbers of
-    /// keys, and a node needs enough for its starts until the next one.
+    /// Maximum number of rotations that also replace block keys. Each halves the remaining key numbers, and a node
+    /// needs enough of them for its restarts until the next rotation.
     private static let mostNodes: UInt32 = 4
 
-    /// Makes the next authority.
+    /// Makes the next CA.
     package init(after authority: Authority, number: UInt32, lastAuthor: UInt32) throws(TransportError) {
         let (next, named) = try authority.successor(nowSeconds: SystemClock.wallSeconds)
         keyPEM = try next.keyPEM()
@@ -38,7 +38,7 @@ package struct AuthorityKeys: Codable, Sendable {
 
     init(bytes: [UInt8]) throws { self = try JSONDecoder().decode(Self.self, from: Data(bytes)) }
 
-    /// Reads the keys that came with the authority of this certificate. Returns nil for the first authority.
+    /// Reads the keys that came with the CA of this certificate. Returns nil for the first CA.
     package init?(of certificate: [UInt8], secret: (String) throws -> [UInt8]?) throws {
         guard let bytes = try secret(Self.name(of: X509File(der: certificate).key)) else { return nil }
         try self.init(bytes: bytes)
@@ -46,7 +46,7 @@ package struct AuthorityKeys: Codable, Sendable {
 
     package func bytes() throws -> [UInt8] { [UInt8](try JSONEncoder().encode(self)) }
 
-    /// Name of the secret that holds the keys of the authority with this public key.
+    /// Name of the secret that holds the keys of the CA with this public key.
     package static func name(of key: [UInt8]) -> String { "\(CentreNode.authorityKeyName) \(Digest.of(key).hex)" }
 }
 
@@ -61,7 +61,7 @@ extension CentreKeys {
 }
 
 extension Authority {
-    /// Returns the authority that a node trusts, with its private key. Returns nil if the key is not among the secrets.
+    /// Returns the CA that a node trusts, with its private key. Returns nil if the key is not among the secrets.
     package static func held(
         _ identity: Transport.Identity, secret: (String) throws -> [UInt8]?
     ) throws -> Authority? {

@@ -31,7 +31,7 @@ package struct SeedName: Hashable {
         self.seed = seed
     }
 
-    /// Names the seed that an entry of the centre needs. Returns nil for an entry that seats no territory.
+    /// Names the seed that an entry of the centre needs. Returns nil for an entry that assigns no seat to a territory.
     init?(entry: [UInt8]) {
         switch (try? EntryCodec.decode(entry))?.body {
         case .control(.seated(let hash, _, "territory", _, _, let seed)),
@@ -45,14 +45,14 @@ package struct SeedName: Hashable {
 /// Keys that all members of the centre's group share:
 ///
 /// - the key tree of each author, without destroyed keys,
-/// - the authority's key, with which every leader can seat new nodes,
+/// - the CA's key, with which every leader can seat new nodes,
 /// - the search key, because the store contains search tokens,
 /// - the private keys of bundle epochs,
 /// - officers' credentials, and requests that wait for a second officer.
 ///
 /// A seed is on a quorum before the author gets a number (`spread`). A follower does not accept an entry that seats an
-/// author while the seed is missing (`lacksSecret`). So every node that stores an entry can open it. The same holds for
-/// the other secrets that an entry names.
+/// author while the seed is missing (`lacksSecret`). So every node that stores an entry can decrypt it. The same holds
+/// for the other secrets that an entry names.
 package final class CentreKeys: Sendable {
     let keyring: Keyring
     let opener: BlockOpener
@@ -71,16 +71,16 @@ package final class CentreKeys: Sendable {
         var asked: Set<String> = []
         /// Names of secrets that the sender of such entries has deleted.
         var deleted: Set<String> = []
-        /// Time since which no decision names an officer's secret.
+        /// For each officer's secret that no decision refers to, the time since which this has been so.
         var unnamedSince: [String: ContinuousClock.Instant] = [:]
-        /// Parts of a copy whose last part has not arrived.
+        /// Parts of a keyring copy whose last part has not arrived.
         var parts: [KeyringCopy] = []
         /// Result of `missingBefore`, after the first call.
         var missingBefore: LogIndex?
     }
 
     let state = Mutex(State())
-    /// Time limit for a quorum to store a secret. A request with a whole edition needs longer on a slow line.
+    /// Time limit for a quorum to store a secret. A request with a whole edition needs longer on a slow link.
     private static func patience(_ secret: [UInt8]) -> Duration { .seconds(5) + .milliseconds(secret.count / 256) }
     /// Time after which a secret without a decision is deleted. The decision that names a new secret follows within
     /// seconds, but a node applies it later if its disk is full or slow.
@@ -98,7 +98,7 @@ package final class CentreKeys: Sendable {
     static func bundleName(_ epoch: BundleEpoch) -> String { bundleMark + Hex.encode(epoch.key) }
     private static let bundleMark = Keyring.bundlePrefix
 
-    /// Returns the private key that opens bundles of this epoch, or nil if the epoch is closed.
+    /// Returns the private key that decrypts bundles of this epoch, or nil if the epoch is closed.
     func bundleSecret(_ epoch: BundleEpoch) throws(StorageError) -> Secret? {
         try keyring.secret(Self.bundleName(epoch)).flatMap { Secret($0) }
     }
@@ -126,8 +126,8 @@ package final class CentreKeys: Sendable {
         return parts + (try parted(last))
     }
 
-    /// Returns the key trees of these authors without destroyed keys. A territory's node opens its own former logs with
-    /// them.
+    /// Returns the key trees of these authors without destroyed keys. A territory's node decrypts its own former logs
+    /// with them.
     package func copy(of authors: Set<UInt32>) throws(StorageError) -> KeyringCopy {
         var copy = try keyring.copy { _ in false }
         copy.nodes.removeAll { !authors.contains($0.author) }
@@ -138,7 +138,7 @@ package final class CentreKeys: Sendable {
     /// Stores keys from another node of the centre. The keys are durable on return.
     func merge(_ received: KeyringCopy) throws(StorageError) {
         let (copy, asOf) = Self.withoutNote(received)
-        // First, because an interrupted call must not leave trees without the note.
+        // Record the index first: an interruption must not leave key trees stored without it.
         if try lacksTree(of: copy) { try noteReceived(asOf: asOf) }
         let new = try keyring.merge(copy)
         if !new.isEmpty {
@@ -208,7 +208,7 @@ package final class CentreKeys: Sendable {
 
     /// Returns the name of the secret that a node must have before it accepts this entry: the seed of a new author, the
     /// private key of a new bundle epoch, an officer's credential, a request that waits for a second officer, or the
-    /// key of a new authority.
+    /// key of a new CA.
     static func secretNeeded(for entry: [UInt8]) -> String? {
         if let seed = SeedName(entry: entry) { return seed.text }
         guard let decoded = try? EntryCodec.decode(entry), case .control(let control) = decoded.body else { return nil }

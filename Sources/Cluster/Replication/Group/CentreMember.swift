@@ -52,7 +52,7 @@ package struct CentreMember {
 
     /// Returns the listener for other nodes. Throws if this node must not serve, or cannot listen.
     ///
-    /// - Parameter answer: answers a question of another node; nil if this node cannot answer yet.
+    /// - Parameter answer: answers a query of another node; nil if this node cannot answer yet.
     package func open(answer: @escaping @Sendable ([UInt8], Asker) async -> [UInt8]?) async throws -> Listener {
         do {
             try renewal.renewOwn()

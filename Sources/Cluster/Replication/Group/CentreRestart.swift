@@ -10,11 +10,10 @@ import Synchronization
 package final class CentreRestart: Sendable {
     private let staging: StagedStore
     private let stopping: StopSignal
-    /// Set when a copy of the leader's store must replace this node's store. The copy is installed after the store is
-    /// closed.
+    /// Set when the leader's snapshot must replace this node's store. It is installed after the store is closed.
     private let install = Mutex<LogWrite?>(nil)
     private let mustReopen = Mutex(false)
-    /// Set when a copy must replace the store, but not the Raft log, because the store differs from most others.
+    /// Set when a snapshot must replace the store, but not the Raft log, because the store differs from most others.
     private let renewedStore = Mutex<SnapshotHead?>(nil)
 
     package init(staging: StagedStore, stopping: StopSignal) {
@@ -22,8 +21,7 @@ package final class CentreRestart: Sendable {
         self.stopping = stopping
     }
 
-    /// Installs a staged copy of the leader's store, if there is one. Throws if the store of a node that already ran is
-    /// missing.
+    /// Installs a staged Raft snapshot, if there is one. Throws if the store of a node that already ran is missing.
     package func checkStore(_ files: OpenedFiles) throws(NodeError) {
         let wasReplaced = try NodeError.translating { () throws(StorageError) in try staging.carryOutPlan() }
         let manager = FileManager.default
@@ -36,7 +34,7 @@ package final class CentreRestart: Sendable {
         }
     }
 
-    /// True if all files must be opened again, after a copy of the store, new keys or a jump of the clock.
+    /// True if all files must be opened again, after a Raft snapshot, new keys or a jump of the clock.
     package var wantsRestart: Bool {
         (install.withLock { $0 != nil } || mustReopen.withLock { $0 } || renewedStore.withLock { $0 != nil })
             && stopping.allowsRestart
@@ -47,7 +45,7 @@ package final class CentreRestart: Sendable {
         stopping.stopToRestart()
     }
 
-    /// Restarts this node with a copy of the leader's store, which this node has.
+    /// Restarts this node to install a snapshot that it has already received from the leader.
     func renewStore(_ head: SnapshotHead) {
         renewedStore.withLock { $0 = head }
         stopping.stopToRestart()
@@ -58,7 +56,7 @@ package final class CentreRestart: Sendable {
         stopping.stopToRestart()
     }
 
-    /// Installs the copy for which the node has stopped, if there is one. Call this after the store is closed.
+    /// Installs the snapshot for which the node has stopped, if there is one. Call this after the store is closed.
     package func installCopy(_ files: OpenedFiles) throws {
         if let write = install.withLock({ $0 }) {
             try staging.prepare(write, owner: files.owner)

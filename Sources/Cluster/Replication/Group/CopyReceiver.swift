@@ -9,8 +9,8 @@ import Synchronization
 import Vault
 import Wire
 
-/// Receiver of a copy of the leader's store at a follower. It requests the copy in parts, continues after an
-/// interruption, and accepts the copy only with the right digest. It never changes the node's own store.
+/// Receiver of a Raft snapshot at a follower. It requests the snapshot in parts, continues after an interruption, and
+/// accepts the snapshot only with the right digest. It never changes the node's own store.
 package final class CopyReceiver: Sendable {
     private let staging: StagedStore
     private let peers: Peers
@@ -34,16 +34,16 @@ package final class CopyReceiver: Sendable {
     }
 
     private var incoming: String { staging.path + ".part" }
-    /// File with the digest of the copy to which `incoming` belongs.
+    /// File with the digest of the snapshot to which `incoming` belongs.
     private var label: String { staging.path + ".digest" }
 
-    /// Returns true if this node has the complete copy with this head.
+    /// Returns true if this node has the complete snapshot with this head.
     func holds(_ head: SnapshotHead) -> Bool { state.withLock { $0.staged?.head == head } }
 
-    /// Head of the complete copy that this node has.
+    /// Head of the complete snapshot that this node has.
     var head: SnapshotHead? { state.withLock { $0.staged?.head } }
 
-    /// Deletes a copy that this node cannot use.
+    /// Deletes a snapshot that this node cannot use.
     func discard() {
         queue.async { [self] in
             state.withLock { $0 = CopyInHand() }
@@ -54,7 +54,7 @@ package final class CopyReceiver: Sendable {
     func offered(_ copy: StoreCopy, by replica: ReplicaID) {
         times.withLock { $0.offered = .now }
         queue.async { [self] in
-            // On a slow line a part can need longer than `CopyInHand.patience`. A second request would transfer it
+            // On a slow link a part can need longer than `CopyInHand.patience`. A second request would transfer it
             // twice.
             if let from = state.withLock({ $0.wanted?.from }), peers.isReceiving(from: from) {
                 state.withLock { $0.partCame(now: .now) }
@@ -97,14 +97,14 @@ package final class CopyReceiver: Sendable {
         }
     }
 
-    /// Returns the bytes that this node still writes until the copy is complete. `FileParts.split` writes the index a
-    /// second time before it cuts the first file.
+    /// Returns the bytes that this node still writes until the snapshot is complete. `FileParts.split` writes the index
+    /// a second time before it truncates the first file.
     static func bytesToWrite(of copy: StoreCopy, held: UInt64) -> UInt64 {
         copy.bytes - min(held, copy.bytes) + copy.indexBytes
     }
 
-    /// Returns true if the files of a run before a restart are this whole copy. Deletes them if they have changed or
-    /// cannot be read: a process that was killed during an installation can have written to them.
+    /// Returns true if the files of a run before a restart are this whole snapshot. Deletes them if they have changed
+    /// or cannot be read: a process that was killed during an installation can have written to them.
     static func isWhole(_ copy: StoreCopy, in staging: StagedStore) throws -> Bool {
         guard SmallFile.exists(staging.path) else {
             // An interrupted `FileParts.split` leaves a part of the index, and begins again.
@@ -117,8 +117,8 @@ package final class CopyReceiver: Sendable {
         return false
     }
 
-    /// Returns false, and logs a warning once a minute, if the copy would leave too little space for the node itself.
-    /// The leader repeats its offer.
+    /// Returns false, and logs a warning once a minute, if the snapshot would leave too little space for the node
+    /// itself. The leader repeats its offer.
     private func hasSpace(for bytes: UInt64) -> Bool {
         let needed = bytes + DiskSpace.needed
         guard let free = DiskSpace.free(at: incoming), free < needed else { return true }
@@ -185,18 +185,18 @@ package final class CopyReceiver: Sendable {
         }
     }
 
-    /// Notes and reports that the copy is complete.
+    /// Notes and reports that the snapshot is complete.
     private func keep(_ copy: StoreCopy, from replica: ReplicaID) {
         state.withLock { $0.finish(copy) }
         peers.post(.copyStaged(digest: copy.digest), to: replica)
-        // If another node leads by now, offer this copy to the new leader.
+        // If another node leads by now, offer this snapshot to the new leader.
         if let leader = state.withLock({ $0.leader }), leader != replica {
             peers.post(.copyOffered(copy), to: leader)
         }
     }
 
     /// Ends the process after a failed sync. The content of the disk is then unknown, and a read can return data that
-    /// is only in memory. So the copy is deleted.
+    /// is only in memory. So the snapshot is deleted.
     private func fail(_ what: String, _ error: any Error) {
         logger.error("\(what): \(error)")
         guard let error = error as? StorageError, error.isFatal else { return }
@@ -205,7 +205,7 @@ package final class CopyReceiver: Sendable {
         onFatal("\(error)")
     }
 
-    /// Stops the transfer, because the leader no longer has this copy.
+    /// Stops the transfer, because the leader no longer has this snapshot.
     func gone(_ digest: Digest) {
         queue.async { [self] in
             guard state.withLock({ $0.wanted?.copy.digest }) == digest else { return }

@@ -9,11 +9,11 @@ import Synchronization
 import Vault
 import Wire
 
-/// Sender of copies of the leader's store to followers that need entries which the log no longer contains. A follower
-/// requests the copy in parts. `CopyOffers` decides which step comes next.
+/// Sender of Raft snapshots to followers that need entries which the log no longer contains. A follower requests the
+/// snapshot in parts. `CopyOffers` decides which step comes next.
 ///
-/// A copy never uses disk space that the node itself needs. It is not begun without enough space, and is deleted if the
-/// disk becomes nearly full. The follower then waits, and the node continues to lead.
+/// A snapshot never uses disk space that the node itself needs. It is not begun without enough space, and is deleted if
+/// the disk becomes nearly full. The follower then waits, and the node continues to lead.
 package final class CopySender: Sendable {
     private let directory: NodeDirectory
     private let store: CentreStore
@@ -40,8 +40,8 @@ package final class CopySender: Sendable {
         self.head = head
     }
 
-    /// Deletes the files of complete and incomplete copies. Called at each start, before the node writes to the disk,
-    /// and when a copy is no longer needed.
+    /// Deletes the files of complete and incomplete snapshots. Called at each start, before the node writes to the
+    /// disk, and when a snapshot is no longer needed.
     package static func clean(_ directory: NodeDirectory) {
         let copy = URL(fileURLWithPath: directory.storeCopy).lastPathComponent
         let files = (try? FileManager.default.contentsOfDirectory(atPath: directory.root.path)) ?? []
@@ -50,13 +50,13 @@ package final class CopySender: Sendable {
         }
     }
 
-    /// Records that a follower needs a copy. The next `tick` acts on it.
+    /// Records that a follower needs a snapshot. The next `tick` acts on it.
     func needed(by replica: ReplicaID) { offers.withLock { $0.needed(by: replica) } }
 
-    /// Returns true if this follower needs a copy or is receiving one.
+    /// Returns true if this follower needs a snapshot or is receiving one.
     func serves(_ replica: ReplicaID) -> Bool { offers.withLock { $0.serves(replica) } }
 
-    /// Returns true if a follower needs the log from before this entry, because it fetches an older copy.
+    /// Returns true if a follower needs the log from before this entry, because it fetches an older snapshot.
     func needsLog(before index: LogIndex) -> Bool { offers.withLock { $0.needsLog(before: index, now: .now) } }
 
     /// Ends all offers, because this node no longer leads.
@@ -64,17 +64,17 @@ package final class CopySender: Sendable {
         if offers.withLock({ $0.stepDown(now: .now) }) { give(.holdLog(false)) }
     }
 
-    /// Deletes an unused copy. Call this at intervals while another node leads.
+    /// Deletes an unused snapshot. Call this at intervals while another node leads.
     func tidy() {
         guard offers.withLock({ $0.isOld(now: .now) }) else { return }
         Self.clean(directory)
         give(.holdLog(false))
     }
 
-    /// Deletes the copy if the log no longer continues it. Call this before `tick`.
+    /// Deletes the snapshot if the log no longer continues from it. Call this before `tick`.
     ///
-    /// A follower could fetch such a copy in vain. A new member that lacks the keys of destroyed data refuses it
-    /// without an answer.
+    /// A follower could fetch such a snapshot in vain. A new member that lacks the keys of destroyed data silently
+    /// refuses it.
     func removeOutdated() async {
         guard let copy = offers.withLock({ $0.copy }), await head(copy.head.mark.index) != copy.head else { return }
         if offers.withLock({ $0.outdated(copy) }) { Self.clean(directory) }
@@ -100,14 +100,14 @@ package final class CopySender: Sendable {
         }
     }
 
-    /// Returns the reason why a follower has no copy yet.
+    /// Returns the reason why a follower has no snapshot yet.
     package func trouble(with replica: ReplicaID) -> String? {
         offers.withLock { $0.trouble(with: replica) }
     }
 
-    // MARK: Making a copy
+    // MARK: Making a snapshot
 
-    /// Uses the existing copy if the log still continues from it; otherwise makes a new one.
+    /// Uses the existing snapshot if the log still continues from it; otherwise makes a new one.
     private func provide() async {
         if let copy = offers.withLock({ $0.copy }), await head(copy.head.mark.index) == copy.head {
             give(.holdLog(true, from: copy.head.mark.index))
@@ -118,13 +118,13 @@ package final class CopySender: Sendable {
         if let lack { return fail(lack) }
         do {
             let begun = ContinuousClock.now
-            // Keep the log from here on, because the follower continues from the copy when it arrives.
+            // Keep the log from here on, because the follower continues from the snapshot when it arrives.
             give(.holdLog(true))
             let (applied, indexBytes) = try await inBackground { [self] in
                 let index = path + ".index"
                 try store.copyIndex(to: index, goesOn: checkSpace)
                 let applied = try store.copy(to: path, goesOn: checkSpace)
-                // The follower compares only bytes, so it would take over damage.
+                // The follower compares only bytes, so it would inherit any corruption.
                 if let finding = try DatabaseCheck(path).run().first {
                     throw StorageError.damaged(file: directory.store, what: finding)
                 }
@@ -158,7 +158,7 @@ package final class CopySender: Sendable {
         }
     }
 
-    /// Describes missing disk space for a copy; nil if there is enough.
+    /// Describes missing disk space for a snapshot; nil if there is enough.
     private var lack: String? {
         func bytes(_ path: String) -> UInt64 {
             [path, path + "-wal"].reduce(0) { sum, file in
@@ -172,18 +172,18 @@ package final class CopySender: Sendable {
             + "are free"
     }
 
-    /// Throws if the disk is nearly full. Other programs can fill the disk while a copy is made.
+    /// Throws if the disk is nearly full. Other programs can fill the disk while a snapshot is made.
     private func checkSpace() throws(StorageError) {
         guard DiskSpace.isEnough(at: directory.root.path) else { throw .full(file: path) }
     }
 
     // MARK: Messages of followers
 
-    /// Repeats the offer to a follower that has connected again. If the follower has the copy already, it answers so
-    /// and gets the head of the log again.
+    /// Repeats the offer to a follower that has connected again. If the follower has the snapshot already, it answers
+    /// so and gets the head of the log again.
     func up(_ replica: ReplicaID) { carryOut(offers.withLock { $0.offerAgain(to: replica, now: .now) }) }
 
-    /// Sends a part of the copy, or `copyGone` if this copy does not exist any more.
+    /// Sends a part of the snapshot, or `copyGone` if this snapshot does not exist any more.
     func wanted(_ digest: Digest, offset: UInt64, by replica: ReplicaID) {
         guard offers.withLock({ $0.wanted(digest, offset: offset, by: replica, now: .now) }) else {
             peers.post(.copyGone(digest: digest), to: replica)
@@ -201,11 +201,11 @@ package final class CopySender: Sendable {
         }
     }
 
-    /// Handles the answer of a follower that has a copy from an earlier leader. That copy is used if this node's log
-    /// continues from it. Otherwise this node offers its own copy again.
+    /// Handles the answer of a follower that has a snapshot from an earlier leader. That snapshot is used if this
+    /// node's log continues from it. Otherwise this node offers its own snapshot again.
     func holds(_ copy: StoreCopy, _ replica: ReplicaID) async {
         guard await head(copy.head.mark.index) == copy.head else { return up(replica) }
-        // The follower continues from there after it has installed the copy.
+        // The follower continues from there after it has installed the snapshot.
         give(.holdLog(true, from: copy.head.mark.index))
         offers.withLock { $0.holds(copy, replica, now: .now) }
         logger.notice(
@@ -213,7 +213,7 @@ package final class CopySender: Sendable {
         give(.snapshotReady(to: replica, copy.head))
     }
 
-    /// Handles the message that a follower has the whole copy.
+    /// Handles the message that a follower has the whole snapshot.
     func staged(_ digest: Digest, by replica: ReplicaID) {
         if let head = offers.withLock({ $0.staged(digest, by: replica, now: .now) }) {
             give(.snapshotReady(to: replica, head))

@@ -120,7 +120,7 @@ package struct FollowerReads: Sendable {
             let request = try ReadIndexRequest(bytes: Array(bytes.dropFirst(ReadIndexRequest.prefix.count)))
             guard lead.isOpen, !hasDiverged(ReplicaID(request.member)) else { return [] }
             guard let entry = request.audit else { return try await confirm(minimum: request.minimum)?.bytes ?? [] }
-            // The entry can need the level of a raise that is under way.
+            // The entry may need the new feature level of an upgrade that is being finalised.
             _ = try await acts.leaderPosition()
             try await acts.journal(entry.action, [], at: entry.position, terms: entry.terms, entry.caller)
             return ReadIndexRequest.committed

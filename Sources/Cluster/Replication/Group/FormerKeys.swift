@@ -8,7 +8,7 @@ import Wire
 
 extension CentreKeys {
     /// Returns the answer to a node that has got a new seat. The answer has the keys of its territory's logs, because a
-    /// restored node lacks those of later seats and authorities.
+    /// restored node lacks those of later seats and CAs.
     package func reseated(_ author: AuthorNumber, seat: UInt32, of territory: String) throws(StorageError) -> Reseated {
         var answer = Reseated(
             author: author.number, seat: seat, formers: try store.seating.formers(of: territory, before: author))
@@ -18,12 +18,12 @@ extension CentreKeys {
         return answer
     }
 
-    /// Returns the keys that replacements of the authority have brought for the other logs of an author's territory. A
-    /// partner can have sealed under a replacement that this author's node has missed.
+    /// Returns the keys that CA rotations created for the other logs of an author's territory. A partner may have
+    /// encrypted blocks with keys from a rotation that this author's node missed.
     func replacedKeys(beside author: AuthorNumber) throws(StorageError) -> [KeyringCopy.Node] {
         guard store.levelInForce.current >= .fifth else { return [] }
         let nodes = try copy(of: Set(store.seating.others(beside: author).map(\.author))).nodes
-        // Replacements use the upper half of a tree.
+        // Rotations use the upper half of a tree.
         return nodes.filter { $0.depth > 0 && $0.place >> ($0.depth - 1) == 1 }.suffix(Reseated.keysMost)
     }
 

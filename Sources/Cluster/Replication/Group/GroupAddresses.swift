@@ -115,7 +115,7 @@ package final class GroupAddresses: Sendable {
         // The operator may be editing an unreadable file. It is read again within a second.
         if let written = try? NodeConfiguration.load(directory) {
             state.withLock { $0.next = HostAndPort.announced(written.listen ?? "") }
-            // If all nodes move together, the log has only their old addresses, and nobody can write the new ones.
+            // If all nodes move together, the log has only their old addresses, and no node can write the new ones.
             let next = nextOfOthers()
             if !Set(next).isSubset(of: written.centre) {
                 _ = try? NodeConfiguration.change(directory) { $0.add(centre: next) }

@@ -7,8 +7,7 @@ import Storage
 import Synchronization
 import Wire
 
-/// Lead of the centre's group as this node sees it: whether the node may answer as leader, and the way to another
-/// leader.
+/// Tracks whether this node may serve requests as leader, and otherwise forwards them to the leader.
 package final class GroupLead: Sendable {
     private let store: CentreStore
     private let node: CentreNode
@@ -38,7 +37,8 @@ package final class GroupLead: Sendable {
 
     private var replica: ReplicaID { peers.own.replica }
 
-    /// True while this node leads and its start entry is applied. Only then can all nodes open what the centre seals.
+    /// True while this node leads and its start entry is applied. Only then can all nodes decrypt what the centre
+    /// encrypts.
     package var isOpen: Bool { isOpenLead.withLock { $0 } }
 
     /// Handles a new role, term or leader.
@@ -52,7 +52,7 @@ package final class GroupLead: Sendable {
         node.lines.broadcast(.centre(addresses.map(standing)))
     }
 
-    /// Begins to serve requests as leader. The start entry of this lead is applied, so the store contains all blocks of
+    /// Begins to serve requests as leader. The start entry of this term is applied, so the store contains all blocks of
     /// earlier leaders, and key numbers continue after theirs.
     package func opened() {
         do throws(StorageError) {
@@ -65,7 +65,7 @@ package final class GroupLead: Sendable {
 
     // MARK: Forwarding to the leader
 
-    /// Time for which a request waits until a leader is elected, and has the rest of its search index after a kill.
+    /// Maximum time that a request waits for a leader to be elected and, after a crash, to complete its search index.
     private static let patience = Duration.seconds(3)
 
     package func asksLeader() async -> Bool {

@@ -28,8 +28,8 @@ package struct GroupLevel {
         self.stopping = stopping
     }
 
-    /// Ends the hold of this node below a level that an operator has decided on. The other members read the decision in
-    /// this node's reports. The leader raises the level once all of them have stored it.
+    /// Lets this node support a feature level that an operator has approved. The other members learn of the decision
+    /// from this node's reports. The leader raises the level once all of them have stored the decision.
     package func follow(decision: Level) throws(NodeError) {
         guard try levelInForce.follow(decision: decision, in: directory) else { return }
         node.give(.greeted(peers.own.replica, levelInForce.highest))
@@ -39,7 +39,7 @@ package struct GroupLevel {
     func heed(_ state: PeerState) {
         let published = node.published
         guard published.isMember(state.replica), let greeted = peers.greetedLevel(of: state.replica) else { return }
-        // The turns forget a level when a line ends, and can learn of that end after the greeting of the next line.
+        // The event loop forgets a peer's level on a disconnect, which it may see after the next greeting.
         let supported = max(greeted, state.decidedLevel)
         if published.supportedLevels[state.replica] != supported { node.give(.greeted(state.replica, supported)) }
         do { try follow(decision: state.decidedLevel) } catch { peers.refuse(state.replica, "\(error)") }
@@ -72,14 +72,14 @@ package struct GroupLevel {
                 """
         }
         node.give(.greeted(peer, greeting.level))
-        // The peer may need a copy that was refused while it ran an older program. This input lets the replica request
-        // the copy again.
+        // The peer may need a snapshot that was refused while it ran an older release. This input lets the replica
+        // request the snapshot again.
         if greeting.programLevel >= .newest, !sender.serves(peer) { node.give(.snapshotFailed(to: peer)) }
         return nil
     }
 
-    /// Starts the transfer of a copy of the store, unless the follower has an older program. The copy has the schema of
-    /// this program. An older program could not open it and would request it again and again.
+    /// Starts the transfer of a Raft snapshot, unless the follower has an older release. The snapshot has the schema of
+    /// this program. An older release could not open it and would request it again and again.
     package func copyNeeded(by peer: ReplicaID) {
         if let known = peers.programLevel(of: peer), known < .newest {
             peers.refuse(

@@ -9,7 +9,7 @@ import Transport
 import Vault
 import Wire
 
-/// Receiver of the messages between the centre's nodes: Raft, states, keys and copies of the store.
+/// Receiver of the messages between the centre's nodes: Raft, states, keys and Raft snapshots.
 package final class GroupMessages: Sendable {
     private let files: OpenedFiles
     private let own: OwnCertificate
@@ -28,7 +28,7 @@ package final class GroupMessages: Sendable {
     private let restart: CentreRestart
     private let stopping: StopSignal
     private let logger: Logger
-    /// Copy that a leader offered; nil after the keys that belong to it have arrived.
+    /// Snapshot that a leader offered; nil after the keys that belong to it have arrived.
     private let offered = Mutex<(copy: StoreCopy, leader: ReplicaID)?>(nil)
 
     package init(
@@ -56,7 +56,7 @@ package final class GroupMessages: Sendable {
         self.logger = logger
     }
 
-    /// - Parameter answer: answers a question of another node; nil if this node cannot answer yet.
+    /// - Parameter answer: answers a query of another node; nil if this node cannot answer yet.
     func peerTakers(answer: @escaping @Sendable ([UInt8], Asker) async -> [UInt8]?) -> Peers.Handlers {
         Peers.Handlers(
             raft: { self.take($0) },
@@ -125,7 +125,7 @@ package final class GroupMessages: Sendable {
                 try keys.merge(copy)
                 peers.post(.keysKept(number: number), to: peer)
                 if copy.isLastPart, let (offer, leader) = offered.withLock({ $0 }), leader == peer {
-                    // The leader can have deleted keys since it made the copy.
+                    // The leader can have deleted keys since it made the snapshot.
                     if !lacksKeys(before: offer.head.mark.index) { receiver.offered(offer, by: peer) }
                     offered.withLock { $0 = nil }
                 }
@@ -135,12 +135,12 @@ package final class GroupMessages: Sendable {
             case .copyOffered(let held) where node.published.standing?.role == .leader:
                 Task { await sender.holds(held, peer) }
             case .copyOffered(let offer) where offer.head.mark.index <= node.published.applied && !states.wantsCopy:
-                // This node already has that state, because it installed the copy or received the entries.
+                // This node already has that state, because it installed the snapshot or received the entries.
                 peers.post(.copyStaged(digest: offer.digest), to: peer)
-            // The log after this copy needs destroyed keys. The leader soon has no such log, and makes another copy.
+            // The log after this snapshot needs destroyed keys. The leader soon compacts it and makes a new snapshot.
             case .copyOffered(let offer) where lacksKeys(before: offer.head.mark.index): break
             case .copyOffered(let offer):
-                // A copy never contains keys. The node must have them before it uses the copy.
+                // A snapshot never contains keys. The node must have them before it uses the snapshot.
                 offered.withLock { $0 = (offer, peer) }
                 peers.post(.keysWanted, to: peer)
             case .copyWanted(let digest, let offset) where node.published.isMember(peer):

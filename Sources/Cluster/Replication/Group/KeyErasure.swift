@@ -9,12 +9,12 @@ import Synchronization
 import Vault
 package import Wire
 
-/// Deletion of the keys of destroyed data at a node of the centre.
+/// Deletes the keys of destroyed data at a centre node.
 ///
-/// A destruction closes the data at its place in the log. The keys follow once that place is on this node's disk: after
-/// a power loss the node applies the last entries again, and needs the keys for those before the act.
+/// A destruction order makes the data unreadable from its log index on. The keys are deleted only once that index is
+/// durable here: after a power loss the node reapplies the last entries, and those before the order need the keys.
 extension CentreKeys {
-    /// Last order that this node has carried out, with the log index of its act.
+    /// Last destruction order that this node has executed, with its log index.
     package struct Erased: Hashable {
         package var number: UInt64
         var index: LogIndex
@@ -67,8 +67,8 @@ extension CentreKeys {
         try keyring.store(Erased(number: last.number, index: last.index).bytes, name: Erased.name)
     }
 
-    /// Deletes the seed from which an author's tree was made, because all keys follow from it. Its name stays, so that
-    /// another node cannot send it again.
+    /// Deletes the seed from which an author's tree was made, because all keys are derived from it. Its name stays, so
+    /// that another node cannot send it again.
     private func dropSeed(of author: AuthorNumber) throws(StorageError) {
         guard let (hash, number) = try store.tokens.seed(of: author) else { return }
         let name = SeedName(tokenHash: hash, seed: number).text
@@ -105,11 +105,11 @@ extension KeyringCopy {
 extension CentreKeys {
     /// Name of the log index up to which the sender of a copy had deleted keys.
     private static let asOf = "keys as of"
-    /// Name of the number of a part and of the number of all parts.
+    /// Name of the item that holds a part's number and the total number of parts.
     private static let part = "part"
 
-    /// Adds the note up to which act keys are missing, and divides a large copy. Before the first destruction the copy
-    /// stays as it is, so that earlier programs can read it.
+    /// Adds a note of the last destruction order whose keys were deleted, and splits a large copy. Before the first
+    /// destruction the copy is unchanged, so that earlier releases can read it.
     func parted(_ copy: KeyringCopy) throws(StorageError) -> [KeyringCopy] {
         let erased = try erased()
         guard erased.number > 0 else { return [copy] }
@@ -162,8 +162,8 @@ extension CentreKeys {
         state.withLock { $0.missingBefore = index }
     }
 
-    /// Log index before which this node cannot open all data that the entries there describe. It must not apply them,
-    /// because its rows would differ from those of the others, and needs a copy of the store instead.
+    /// Log index before which this node cannot decrypt all data that the entries there describe. It must not apply
+    /// them, because its rows would differ from those of the others, and needs a Raft snapshot instead.
     func missingBefore() throws(StorageError) -> LogIndex {
         if let known = state.withLock({ $0.missingBefore }) { return known }
         let index = try keyring.secret(Self.asOf).map { Erased(bytes: $0).index } ?? 0
@@ -194,11 +194,11 @@ package struct KeyErasure {
 
     private var replica: ReplicaID { peers.own.replica }
 
-    /// Time between two looks for new orders.
+    /// Polling interval for new orders.
     private static let erasurePause = Duration.milliseconds(500)
 
-    /// Deletes the keys of destroyed data, and cuts the log behind the acts. A new member has no keys for the entries
-    /// before them, so it must begin with a copy of the store.
+    /// Deletes the keys of destroyed data, and compacts the log through the destruction orders. A new member has no
+    /// keys for the earlier entries, so it must start from a snapshot.
     func tendErasures() async {
         var cut = ErasureCut()
         while !Task.isCancelled {
@@ -225,7 +225,7 @@ package struct KeyErasure {
         }
     }
 
-    /// Returns true if each other member has applied this entry, or has applied nothing and needs a copy anyway.
+    /// Returns true if each other member has applied this entry, or has applied nothing and needs a snapshot anyway.
     private func isApplied(_ index: LogIndex) -> Bool {
         let others = node.published.membership?.members.filter { $0 != replica } ?? []
         return others.allSatisfy { other in

@@ -44,8 +44,9 @@ package struct MembershipPlan {
                 .notFound, "No node of the centre is called \(text).", remedy: "There are \(known).", field: "nodes")
         }
 
-        /// Returns the voter that gets the lead: `wanted`, or else the connected voter that is best off and has the
-        /// longest log. A voter that is worse off than the leader is refused, because it would pass the lead back.
+        /// Returns the target of a leadership transfer: `wanted`, or else the connected voter with the mildest
+        /// `LeadObstacle` and the longest log. A voter with a worse obstacle than the leader's is refused, because it
+        /// would transfer leadership back.
         package func successor(
             _ wanted: ReplicaID?, leader: ReplicaID, followers: [(id: ReplicaID, match: LogIndex)],
             obstacles: [ReplicaID: LeadObstacle] = [:]
@@ -235,7 +236,8 @@ extension ClusterCheckAnswer {
         }
     }
 
-    /// Number of Raft entries from which a learner is no good spare any more. The alert `EsepLearnerBehind` agrees.
+    /// Lag in Raft entries above which a learner is no longer a useful standby. `EsepLearnerBehind` uses the same
+    /// limit.
     private static let learnerLag: UInt64 = 1_000
 
     /// Adds how far each learner is behind. A recovery from a learner loses what it lacks.

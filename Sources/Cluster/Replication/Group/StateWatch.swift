@@ -3,7 +3,7 @@ import Roles
 import Synchronization
 import Wire
 
-/// Differences between the derived tables of the centre's members, as far as this node has heard of them.
+/// Differences between the derived tables of the centre's members, as reported to this node.
 package final class StateWatch: Sendable {
     private struct State {
         var comparison = StateComparison()
@@ -31,7 +31,7 @@ package final class StateWatch: Sendable {
         }
     }
 
-    /// Returns false if this node wants a copy already.
+    /// Returns false if this node wants a snapshot already.
     func beginWanting() -> Bool {
         state.withLock { state in
             defer { state.wantsCopy = true }

@@ -6,12 +6,12 @@ package import NodeBase
 import Roles
 import Wire
 
-/// Comparison of the derived tables of all members.
+/// Compares the derived tables of all members, and repairs a diverged store.
 ///
-/// A member that differs from most voters takes a copy of the leader's store. A leader that differs first transfers the
-/// lead (`LeadHandover`). If no answer has a majority, nothing shows which one is right. No store is then replaced, and
-/// an operator must look. The exception is an upgrade from below level 4: voters that had stopped at different entries
-/// number persons differently, each in a right way, and the leader's way counts.
+/// A member that differs from most voters installs a snapshot from the leader. A leader that differs first transfers
+/// leadership (`LeadHandover`). If no checksum has a majority, the correct state is unknown: no store is replaced, and
+/// an operator must investigate. The exception is an upgrade from below level 4. Voters that stopped at different
+/// entries then number persons differently. Each numbering is valid, and the leader's wins.
 package struct StoreRepair {
     let directory: NodeDirectory
     let store: CentreStore
@@ -42,12 +42,10 @@ package struct StoreRepair {
 
     private var replica: ReplicaID { peers.own.replica }
 
-    /// Time after a replaced store in which the node does not replace it again. If it still differs, a copy does not
-    /// help.
+    /// Minimum time between two replacements of the store. If the store still differs, another snapshot will not help.
     private static let pause: TimeInterval = 86_400
 
-    /// Manages copies of the store at intervals. It runs alone, because a voter without a copy can be missing for a
-    /// quorum.
+    /// Manages snapshots periodically. It has its own task, because the quorum may need a voter that awaits a snapshot.
     func tendCopies() async {
         while !Task.isCancelled {
             let published = node.published
@@ -67,7 +65,7 @@ package struct StoreRepair {
         }
     }
 
-    /// Takes the sums of another member, and begins a copy for it if it needs one.
+    /// Records another member's checksums, and starts a snapshot transfer if that member needs one.
     func compare(with state: PeerState, of peer: ReplicaID) {
         states.note(state.sums, of: peer)
         let published = node.published
@@ -81,7 +79,7 @@ package struct StoreRepair {
         if case .strays(let strays, _)? = states.finding { strays.contains(member) } else { false }
     }
 
-    /// Compares what is known. Call this at intervals.
+    /// Compares the checksums received so far. Call this periodically.
     private func compareStates() async {
         let published = node.published
         guard let membership = published.membership, membership.isMember(replica) else { return }
@@ -102,12 +100,12 @@ package struct StoreRepair {
         restart.renewStore(head)
     }
 
-    /// True if this node must take the leader's store.
+    /// True if this node must install a snapshot from the leader.
     private func followsLeader(_ finding: StateComparison.Finding?, _ role: Replica.RoleStatus.Role?) -> Bool {
         if case .disputed? = finding { store.isUpgraded && role == .follower } else { isStray(replica) }
     }
 
-    /// True if a copy has replaced the store a short time ago.
+    /// True if a snapshot has replaced the store a short time ago.
     private var hasRenewedStore: Bool {
         let attributes = try? FileManager.default.attributesOfItem(atPath: directory.storeRenewed)
         guard let made = attributes?[.modificationDate] as? Date else { return false }

@@ -27,8 +27,8 @@ package final class CentreAddresses: Sendable {
     private let state: Mutex<State>
     /// Addresses of the start command. They can be the only ones that reach the centre from here.
     private let given: [String]
-    /// True if the operator's addresses stay the first ones, whatever the centre announces. They can lead there by a
-    /// way of their own, such as a tunnel.
+    /// True if the operator's addresses stay the first ones, whatever the centre announces. They can use a special
+    /// route, such as a tunnel.
     private let isPinned: Bool
     private let directory: NodeDirectory
     private let logger: Logger
@@ -67,9 +67,8 @@ package final class CentreAddresses: Sendable {
         }
     }
 
-    /// Addresses that are tried when the current ones do not answer: earlier ones of the centre, and those of the start
-    /// command. Before the centre has answered at the latter there are none: an operator can give them to keep a copy
-    /// away from the centre.
+    /// Fallback addresses: the centre's earlier ones, and those of the start command. Empty until the centre has
+    /// responded at one of the latter, because an operator may use them to isolate a copied node from the centre.
     package var former: [String] {
         state.withLock { state in
             state.isGiven ? [] : state.former + given.filter { !state.former.contains($0) && !state.all.contains($0) }
@@ -83,7 +82,7 @@ package final class CentreAddresses: Sendable {
     /// Returns false if the centre was recovered without the sender of this map. Its history differs from the centre's.
     func admits(_ map: CentreMap) -> Bool { state.withLock { map.generation >= $0.generation } }
 
-    /// Returns true if the sender belongs to a recovery of the centre of which this node has not heard yet.
+    /// Returns true if the sender belongs to a newer generation of the centre than this node knows.
     func isLater(_ map: CentreMap) -> Bool { state.withLock { map.generation > $0.generation } }
 
     /// Stores the centre's generation and the addresses that the centre sent. After a failure, the next message of the
@@ -100,7 +99,7 @@ package final class CentreAddresses: Sendable {
                 state.all = map.addresses
                 return (Set(state.written) == Set(map.addresses) ? nil : map.addresses, nil, isLater)
             }
-            // The operator's address replaces the one that its node announces. Of a leader that is the first.
+            // The operator's address replaces the one that the same node announces. A leader lists its own first.
             let isOperators = map.isLeader && address.map(state.all.contains) ?? false
             state.others = map.addresses.dropFirst(isOperators ? 1 : 0).filter { !state.all.contains($0) }
             return (nil, Set(state.writtenOthers) == Set(state.others) ? nil : state.others, isLater)

@@ -24,14 +24,14 @@ extension CentreLink {
         case follows(CentreMap)
         /// This node has changed its certificate or its level, and must greet again.
         case renewed
-        /// The route gave no line. There is no fault to show if this node itself is the cause.
+        /// Connecting by this route failed. There is no fault to show if this node itself is the cause.
         case failed(LineFault?)
     }
 
     /// Time limit for the first message after the greeting.
     private static let firstMessage = Duration.seconds(5)
 
-    /// Dials, and serves the line until it ends. Otherwise notes why the route gives no line.
+    /// Dials, and serves the connection until it ends. Otherwise records why the route failed.
     ///
     /// - Parameter tickets: the newest ticket of each follower in this round.
     /// - Returns: nil after a session.
@@ -91,8 +91,8 @@ extension CentreLink {
             configuration.greetingMilliseconds = limit
         }
         configuration.density = .dense
-        // If this machine's clock is a year ahead, the centre's certificate seems to have ended. The centre's time then
-        // shows the error.
+        // If this machine's clock is a year ahead, the centre's certificate seems to have expired. The centre's time
+        // then shows the error.
         configuration.takesLapsed = true
         let identity = certificate.identity
         return try await Dialer.connect(
@@ -152,7 +152,7 @@ extension CentreLink {
         }
         let wasHeld = endsHold(by: greeting.decidedLevel)
         raiseLevel(to: greeting.groupLevel)
-        // The centre holds back data by the level in this node's greeting.
+        // The centre withholds data above the level in this node's greeting, so a new level needs a new greeting.
         return wasHeld ? .renewed : .leads(line)
     }
 
@@ -160,7 +160,7 @@ extension CentreLink {
     ///
     /// - Returns: sentence about the clock or the certificate.
     private func takeTime(of lapsed: PeerCertificate, _ greeting: Greeting) -> String {
-        // An older program sends no time.
+        // An older release sends no time.
         if greeting.wallMilliseconds > 0 { node.give(.clockHeard(wallMilliseconds: greeting.wallMilliseconds)) }
         return LapsedCentre(lapsed.name.name, lapsed.life, centreMilliseconds: greeting.wallMilliseconds).sentence
     }

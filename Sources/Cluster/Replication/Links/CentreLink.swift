@@ -70,8 +70,7 @@ package struct CentreLink: Sendable {
         }
     }
 
-    /// Takes over the certificates of a new authority and the keys of later blocks. New keys need a restart of the
-    /// node.
+    /// Installs the certificates of a new CA and the keys of later blocks. New keys need a restart of the node.
     ///
     /// - Returns: true if the node can connect again at once.
     func follow(_ copy: KeyringCopy) -> Bool {
@@ -184,7 +183,7 @@ package struct CentreLink: Sendable {
             logger.info("the connection to the centre is down: \(error)")
         }
         node.lines.remove(session)
-        // No other line is open, so all these questions were sent on this one.
+        // No other connection is open, so all these queries were sent on this one.
         node.questions.giveAll(nil)
         node.countTraffic()
         node.give(.linkDown(session))

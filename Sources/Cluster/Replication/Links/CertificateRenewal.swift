@@ -14,9 +14,9 @@ import Wire
 
 /// Renewal of certificates over open connections, from two thirds of their life on.
 ///
-/// A node of the centre signs its own certificate, because it has the authority's key. The leader sends each territory
-/// the next certificate. A territory whose certificate has ended, or whose authority was replaced, can still connect,
-/// but only to receive the next one.
+/// A node of the centre signs its own certificate, because it has the CA's key. The leader sends each territory the
+/// next certificate. A territory whose certificate has expired, or whose CA was replaced, can still connect, but only
+/// to receive the next one.
 package struct CertificateRenewal {
     let own: OwnCertificate
     /// Certificate of this node's network API; nil if the node signs none.
@@ -26,7 +26,7 @@ package struct CertificateRenewal {
     let store: CentreStore
     let node: CentreNode
     let peers: Peers
-    /// True if this node has no key of the authority yet.
+    /// True if this node has no key of the CA yet.
     let awaitsKeys: Bool
     let logger: Logger
 
@@ -47,7 +47,7 @@ package struct CertificateRenewal {
 
     /// Renews due certificates every second until the task is cancelled.
     ///
-    /// - Parameter follow: changes this node to a new authority, if there is one.
+    /// - Parameter follow: changes this node to a new CA, if there is one.
     func keepCertificates(_ listener: Listener, follow: @Sendable () throws -> Void) async {
         while !Task.isCancelled {
             own.watch()
@@ -96,8 +96,8 @@ package struct CertificateRenewal {
         }
     }
 
-    /// Warnings about the certificates of this node and of the authority, and about all overdue certificates that this
-    /// node knows.
+    /// Warnings about the certificates of this node and of the CA, and about all overdue certificates that this node
+    /// knows.
     package var warnings: [String] {
         let now = SystemClock.wallSeconds
         let territories = node.lines.all.compactMap { session, connection in
@@ -162,8 +162,8 @@ package struct CertificateRenewal {
     /// Name of the certificates that a territory gets with a `KeyringCopy`, in PEM form.
     package static let chainName = "certificates"
 
-    /// Returns what the receipt of a bundle brings to a territory's node, because it may have no line: the next
-    /// certificate if its own is due, or what it needs after the authority was replaced. Nil if it needs nothing.
+    /// Returns the credentials that a receipt delivers to a possibly offline territory node: a renewed certificate if
+    /// one is due, or the certificates and keys of a CA rotation. Returns nil if the node needs nothing.
     func carried(to held: PeerCertificate) throws -> KeyringCopy? {
         guard authority.hasSigned(held) else { return try following.successor(of: held) }
         guard held.life.isDue(at: SystemClock.wallSeconds), !awaitsKeys, try isSeated(held) else { return nil }
@@ -174,7 +174,7 @@ package struct CertificateRenewal {
         NextCertificates(own: own, authority: authority, keys: keys, awaitsKeys: awaitsKeys)
     }
 
-    /// Sends the next certificate to a peer whose certificate has ended, or is of an earlier authority. The peer then
+    /// Sends the next certificate to a peer whose certificate has expired, or is of an earlier CA. The peer then
     /// connects again.
     func renew(_ held: PeerCertificate, on connection: Transport.Connection) async {
         do {

@@ -18,7 +18,7 @@ package struct DuplicatePeers: Sendable {
 
     /// Life that was accepted last.
     private var accepted: UInt64?
-    /// Start of the doubt which process is the original, and the time of the last greeting of each life.
+    /// Time since which the original process is in doubt, and the time of each process's last greeting.
     private var doubt: (since: ContinuousClock.Instant, greeted: [UInt64: ContinuousClock.Instant])?
     /// Lives that ran at the same time as the accepted life.
     private var copies: [UInt64] = []

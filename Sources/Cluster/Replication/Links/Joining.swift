@@ -133,7 +133,7 @@ package struct Joining {
         return [.uplink(.answer(number: 1, bytes: Array(webAuthorityNames.joined(separator: " ").utf8)))] + joined
     }
 
-    /// Time after the end of a token in which its node can ask again for an answer that it has lost.
+    /// Time after a token expires in which its node may retry a join whose response was lost.
     private static let repeatMilliseconds: UInt64 = 24 * 3_600_000
 
     /// Returns the node that the token has seated, if this request comes from that node; nil for an unused token.
@@ -255,7 +255,7 @@ package struct Joining {
         }
     }
 
-    /// Throws if a repeat asks for more than the first request got: another key, or the keys of the former logs.
+    /// Throws if a retry asks for more than the first request got: another key, or the keys of the former logs.
     private func requireSameRequest(_ request: JoinRequest, key: Digest, as author: AuthorNumber) throws {
         guard let seat = try store.seat(of: author), seat.key ?? key == key else { throw JoinRefusal.used }
         let wasRebuild = try store.seating.report(of: seat, limit: 0) != nil

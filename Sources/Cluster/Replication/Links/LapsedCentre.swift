@@ -2,7 +2,7 @@ import Law
 package import Transport
 
 /// Message about a node of the centre whose certificate is not valid by this machine's clock. Either that clock is
-/// wrong, or the certificate has ended.
+/// wrong, or the certificate has expired.
 package struct LapsedCentre {
     package let sentence: String
 

@@ -2,15 +2,16 @@ package import Logging
 package import NodeBase
 import Synchronization
 
-/// Time of a territory's last contact with the centre. A file keeps the time for the next start, so that a node without
-/// a line does not seem to have had one at its start.
+/// Time of a territory's last contact with the centre. It is persisted, so that an offline node does not appear to have
+/// been connected at its restart.
 package final class LastContact: Sendable {
     private struct State {
         var time: UInt64?
         var written: UInt64 = 0
     }
 
-    /// Least time between two writes of the file. The time of a line that was lost days ago needs no more precision.
+    /// Least time between two writes of the file. The time of a connection that was lost days ago needs no more
+    /// precision.
     private static let interval: UInt64 = 60_000
 
     private let file: NoteFile
@@ -26,7 +27,7 @@ package final class LastContact: Sendable {
     /// Milliseconds since 1970; nil if this directory had no contact yet.
     package var time: UInt64? { state.withLock { $0.time } }
 
-    /// Notes that there is a line now.
+    /// Records that the node is connected now.
     package func note(at time: UInt64 = SystemClock.wallMilliseconds) {
         let isDue = state.withLock { state in
             state.time = time

@@ -5,7 +5,7 @@ import NodeBase
 import Synchronization
 import Transport
 
-/// Reason why an address of the centre gives no line.
+/// Reason why connecting to an address of the centre failed.
 struct LineFault: Hashable, Sendable {
     var cause: LineFaultAnswer.Cause
     /// Clause about the address, such as "no program listens there".
@@ -41,14 +41,14 @@ extension LineFault {
     }
 }
 
-/// Addresses of the centre that gave no line at the last dial, with the reason for each and its first time.
+/// Addresses of the centre whose last dial failed, each with the reason and the time when it first occurred.
 package final class LineFaults: Sendable {
     private struct Known {
         var node: String
         var fault: LineFault
         var since: UInt64
-        /// Causes that were logged since the last line to the address. An address can alternate between two causes at
-        /// each dial.
+        /// Causes that were logged since the last connection to the address. An address can alternate between two
+        /// causes at each dial.
         var logged: Set<LineFaultAnswer.Cause> = []
     }
 
@@ -77,10 +77,10 @@ package final class LineFaults: Sendable {
         logger.notice("no connection to \(name) at \(address): \(fault.reason)")
     }
 
-    /// Forgets the fault of an address that gives a line again.
+    /// Forgets the fault of an address that is reachable again.
     func clear(_ address: String) { known.withLock { $0[address] = nil } }
 
-    /// Forgets all faults, because the node needs no other line now.
+    /// Forgets all faults, because the node needs no other connection now.
     func clearAll() { known.withLock { $0 = [:] } }
 
     /// Returns the faults of these addresses, in their order.

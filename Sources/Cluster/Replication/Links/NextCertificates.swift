@@ -8,14 +8,14 @@ package import Transport
 import Vault
 package import Wire
 
-/// Maker of the certificates and keys with which a territory's node follows the centre's authority.
+/// Issues the certificates and keys that a territory's node needs under the centre's current CA.
 package struct NextCertificates {
     private let own: OwnCertificate
     private let authority: Authority
     private let keys: CentreKeys
     private let awaitsKeys: Bool
 
-    /// - Parameter awaitsKeys: true if this node has no key of the authority yet.
+    /// - Parameter awaitsKeys: true if this node has no key of the CA yet.
     package init(own: OwnCertificate, authority: Authority, keys: CentreKeys, awaitsKeys: Bool) {
         self.own = own
         self.authority = authority
@@ -23,7 +23,7 @@ package struct NextCertificates {
         self.awaitsKeys = awaitsKeys
     }
 
-    /// Signs the next certificate of a node. Returns it with those of the present authority.
+    /// Signs the next certificate of a node. Returns it with those of the present CA.
     func certificates(after held: PeerCertificate) throws -> KeyringCopy {
         let next = try authority.renewed(held, nowSeconds: SystemClock.wallSeconds)
         let chain = [next] + own.identity.certificates.dropFirst()
@@ -31,11 +31,11 @@ package struct NextCertificates {
         )
     }
 
-    /// Returns the certificates, and the keys of later blocks, with which a territory's node goes on after the
-    /// authority was replaced. Throws the reason if it gets none.
+    /// Returns the certificates and future block keys that a territory's node needs after a CA rotation. Throws the
+    /// reason if the node gets none.
     ///
-    /// A thief of the earlier authority's key can sign for every name. So only the key counts that the log has of the
-    /// node, and the peer has proved that it has this key.
+    /// A stolen key of the earlier CA can certify any name. So the node is identified only by the key that the log
+    /// records for it, which the peer has proved to hold.
     package func successor(of held: PeerCertificate) throws -> KeyringCopy {
         guard held.name.role == .territory else {
             throw NotRenewed(

@@ -48,8 +48,8 @@ package struct NodeReporting: Sendable {
                 connection.post(.nodeReport(report), .control)
                 last = report
             }
-            // An operator who has made a backup waits for the centre's warning to end, so that is reported at once.
-            // So is a lost or regained copy.
+            // An operator who has made a backup waits for the centre's warning to end, so that is reported at once. So
+            // is a lost or regained partner copy.
             let end = ContinuousClock.now + Self.pause
             repeat {
                 do { try await Task.sleep(for: .seconds(2)) } catch { return }
@@ -94,7 +94,7 @@ extension NodeReportAnswer {
     /// Creates the answer from the report of a node.
     ///
     /// - Parameters:
-    ///   - report: nil from an older program, which sends none.
+    ///   - report: nil from an older release, which sends none.
     ///   - release: program of the node.
     ///   - level: highest level that the node supports.
     ///   - now: time of the receipt in Unix milliseconds.

@@ -18,8 +18,8 @@ package final class OpenConnections: Sendable {
         var past = Traffic()
         /// Received bytes of each incomplete message at the last call of `partialMessage()`.
         var pending: [UInt64: Int] = [:]
-        /// Validity of certificates after a renewal over the line, or after a failed one. The connection itself keeps
-        /// the first certificate.
+        /// Validity of certificates after a renewal over the connection, or after a failed one. The connection itself
+        /// keeps the first certificate.
         var lives: [UInt64: CertificateLife] = [:]
         /// Time at which the first connection opened or the last one closed, in Unix milliseconds.
         var changed: UInt64?
@@ -54,7 +54,7 @@ package final class OpenConnections: Sendable {
     }
 
     func send(_ message: PartnerMessage, to session: Session) {
-        // Acknowledgements and signs of life must not wait behind this node's own entries.
+        // Acknowledgements and keep-alives must not wait behind this node's own entries.
         let priority: Priority = if case .entries = message { .data } else { .control }
         state.withLock { $0.open[session.number] }?.post(.partner(message), priority)
     }
@@ -72,8 +72,8 @@ package final class OpenConnections: Sendable {
         for connection in state.withLock({ Array($0.open.values) }) { connection.close(reason) }
     }
 
-    /// Closes the connections whose peers have heard of a lower level only. They connect again, and the greeting tells
-    /// them the new one.
+    /// Closes connections that were greeted with a lower feature level. Their peers reconnect and learn the new level
+    /// from the greeting.
     func renew(for level: Level) {
         for (_, connection) in all where connection.toldLevel < level {
             connection.close("the centre works at level \(level.number)")
@@ -139,7 +139,7 @@ extension UplinkMessage {
         return .keepAlive(wallMilliseconds: wall, backlog: backlog)
     }
 
-    /// Priority on the connection. Control messages overtake data, so that a backlog delays neither signs of life nor
+    /// Priority on the connection. Control messages overtake data, so that a backlog delays neither keep-alives nor
     /// acknowledgements.
     var priority: Priority {
         switch self {
@@ -158,7 +158,7 @@ extension Priority {
 }
 
 extension RaftMessage {
-    /// Appends are sent in order, also one without entries. If it overtook another on a slow line, the follower would
+    /// Appends are sent in order, also one without entries. If it overtook another on a slow link, the follower would
     /// lack the entries before it and refuse it, and the leader would send them twice.
     var priority: Priority {
         if case .append = body { .data } else { .control }

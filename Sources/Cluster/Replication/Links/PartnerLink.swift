@@ -13,7 +13,7 @@ import Vault
 import Wire
 
 extension PartnerSettings {
-    /// Returns nil for a node that has no address of a partner, and none for a partner.
+    /// Returns nil if the node has neither a partner's address nor an address at which it listens for one.
     package init?(_ configuration: NodeConfiguration, copies: Int) {
         guard configuration.listen != nil || configuration.partner != nil else { return nil }
         self.init(dials: configuration.partner != nil, requiresCopy: copies > 1)
@@ -100,7 +100,7 @@ package final class PartnerLink: Sendable {
     }
 
     /// Accepts connections until the port is closed. The listener keeps its first certificate: a renewal changes no
-    /// key, and the partner does not judge the age.
+    /// key, and the partner does not check expiry.
     private func serve(_ listener: Listener) async {
         await withDiscardingTaskGroup { group in
             group.addTask { _ = await listener.closesByItself() }

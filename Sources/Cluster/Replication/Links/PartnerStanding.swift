@@ -3,7 +3,7 @@ import Law
 import Roles
 import Uplink
 
-/// State of a node's second copy after a turn, for status, reports and answers to clerks.
+/// State of replication to the partner node after a turn, for status, reports and responses to clerks.
 package struct PartnerStanding: Sendable {
     private let pairing: Pairing
     private let requiresCopy: Bool
@@ -22,7 +22,7 @@ package struct PartnerStanding: Sendable {
 
     package var copies: Int { pairing.copies }
 
-    /// Time since which numbers have one copy, in Unix milliseconds; nil while they have two.
+    /// Time since which new documents are stored on one node only, in Unix milliseconds; nil while they are on two.
     var oneCopySince: UInt64? { copies < 2 ? pairing.sinceMilliseconds : nil }
 
     package var answer: PartnerAnswer {
@@ -35,7 +35,7 @@ package struct PartnerStanding: Sendable {
         return answer
     }
 
-    /// Sentences about work for the operator.
+    /// Warnings that need the operator's action.
     package var warnings: [String] {
         let single = "New numbers have one copy, because the partner node is away or behind."
         let clock = "The clocks of this node and its partner differ. Set the wrong one."

@@ -20,7 +20,7 @@ struct PeerTable {
             isOverdue = connection.certificate?.life.isDue(at: SystemClock.wallSeconds) ?? false
         }
 
-        /// Returns the time since the last byte, not since the last message: a slow line can need longer than
+        /// Returns the time since the last byte, not since the last message: a slow link can need longer than
         /// `Peers.silence` for one message.
         mutating func silence(at now: ContinuousClock.Instant) -> Duration {
             let all = connection.traffic.wireIn
@@ -44,13 +44,13 @@ struct PeerTable {
     var known: [ReplicaID: Peers.KnownNode] = [:]
     /// Numbers that are no longer members. These nodes are not dialled.
     var retired: Set<ReplicaID> = []
-    /// Returns the state that this node reports at the beginning of each line.
+    /// Returns the state that this node reports at the beginning of each connection.
     var ownState: (@Sendable () -> PeerState)?
     /// Addresses of the centre in `node.json`: those at the time when this node joined, and new ones that other nodes
     /// have announced since. They are dialled while no other node is connected.
     var firstAddresses: [String]
     var dialling: Set<String> = []
-    /// Open questions to each node. They end without an answer when the last line to the node closes.
+    /// Open queries to each node. They end without an answer when the last connection to the node closes.
     var asked: [ReplicaID: Set<UInt64>] = [:]
     var isClosed = false
     /// Bytes of closed connections.
@@ -70,12 +70,12 @@ struct PeerTable {
             .compactMap(\.connection.certificate)
     }
 
-    /// Returns the addresses of nodes without a line that are not being dialled, and marks them as being dialled.
+    /// Returns the addresses of nodes without a connection that are not being dialled, and marks them as being dialled.
     mutating func startDialling(from own: Peers.KnownNode) -> [String] {
         missing(from: own).filter { dialling.insert($0).inserted }
     }
 
-    /// Returns the addresses of nodes without a line.
+    /// Returns the addresses of nodes without a connection.
     func missing(from own: Peers.KnownNode) -> [String] {
         let members = known.values.sorted { $0.replica < $1.replica }
             .filter { $0.replica != own.replica && !hasLine($0.replica) && !retired.contains($0.replica) }

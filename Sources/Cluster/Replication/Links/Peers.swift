@@ -17,17 +17,17 @@ package import Wire
 /// Both ends send on any open connection, because Raft tolerates loss, repetition and reordering. A connection without
 /// a byte for `silence` is closed and dialled again: messages in a half-open connection would arrive too late.
 package final class Peers: Sendable {
-    /// Handlers of incoming messages and of changes of the lines.
+    /// Handlers of incoming messages and of changes of the connections.
     struct Handlers: Sendable {
         var raft: @Sendable (RaftMessage) -> Void
         var message: @Sendable (PeerMessage, ReplicaID) -> Void
-        /// Called when the first line to a node opens.
+        /// Called when the first connection to a node opens.
         var up: @Sendable (ReplicaID) -> Void
-        /// Called with the time of the other node's clock at the beginning of each line.
+        /// Called with the time of the other node's clock at the beginning of each connection.
         var clock: @Sendable (ReplicaID, _ wallMilliseconds: UInt64) -> Void = { _, _ in }
-        /// Called when the last line to a node has closed.
+        /// Called when the last connection to a node has closed.
         var down: @Sendable (ReplicaID) -> Void
-        /// Answers a question that an officer asked at another node of the centre.
+        /// Answers a query that an officer asked at another node of the centre.
         var question: @Sendable (_ bytes: [UInt8], _ node: ReplicaID, _ name: String) async -> [UInt8]
         /// Checks a greeting. Returns why the connection is refused, or nil if it is accepted.
         var greeting: @Sendable (Greeting, ReplicaID) -> String?
@@ -56,7 +56,7 @@ package final class Peers: Sendable {
     /// long message needs a report in each election timeout.
     static let reportInterval = Duration.milliseconds(200)
     private static let round = Duration.milliseconds(100)
-    /// Time limit for the answer to a forwarded question.
+    /// Time limit for the answer to a forwarded query.
     private static let patience = Duration.seconds(30)
 
     package let own: KnownNode
@@ -105,10 +105,10 @@ package final class Peers: Sendable {
             ? own.name : state.withLock { $0.known[replica]?.name ?? $0.states[replica]?.state.name }
     }
 
-    /// Returns the highest level of a node's program, or nil if the node has no line now.
+    /// Returns the highest level of a node's program, or nil if the node has no connection now.
     package func programLevel(of replica: ReplicaID) -> Level? { newest(replica)?.greeting.programLevel }
 
-    /// Returns the level with which a node has greeted, or nil if the node has no line now.
+    /// Returns the level with which a node has greeted, or nil if the node has no connection now.
     func greetedLevel(of replica: ReplicaID) -> Level? { newest(replica)?.greeting.level }
 
     package func address(of replica: ReplicaID) -> String? {
@@ -116,7 +116,7 @@ package final class Peers: Sendable {
             ? own.address : state.withLock { $0.known[replica]?.address ?? $0.states[replica]?.state.address }
     }
 
-    /// Returns the last report of a node, or nil if the node has not reported since the start or has no line now.
+    /// Returns the last report of a node, or nil if the node has not reported since the start or has no connection now.
     package func lastState(of replica: ReplicaID) -> PeerState? {
         state.withLock { $0.hasLine(replica) ? $0.states[replica]?.state : nil }
     }
@@ -129,15 +129,15 @@ package final class Peers: Sendable {
     /// Returns true if more of an incomplete message of this node has arrived since the last call.
     func isReceivingMore(from replica: ReplicaID) -> Bool { state.withLock { $0.isReceivingMore(from: replica) } }
 
-    /// Reasons why this node has no line to other nodes of the centre.
+    /// Reasons why this node has no connection to other nodes of the centre.
     package var lineFaults: [LineFaultAnswer] { faults.answers(for: state.withLock { $0.missing(from: own) }) }
 
-    /// Certificates that should have been renewed when their node last opened a line.
+    /// Certificates that should have been renewed when their node last opened a connection.
     func overdue() -> [PeerCertificate] {
         state.withLock { $0.overdueCertificates }
     }
 
-    /// Returns the nodes that have a line to this node now.
+    /// Returns the nodes that have a connection to this node now.
     package func connected() -> [ReplicaID] {
         state.withLock { state in state.lines.keys.filter(state.hasLine).sorted() }
     }
@@ -152,7 +152,7 @@ package final class Peers: Sendable {
         newest(message.to)?.post(.consensus(message), message.priority)
     }
 
-    /// Sends a message. Returns false if there is no line.
+    /// Sends a message. Returns false if there is no connection.
     @discardableResult
     package func post(_ message: PeerMessage, to replica: ReplicaID) -> Bool {
         guard let connection = newest(replica) else { return false }
@@ -166,7 +166,7 @@ package final class Peers: Sendable {
         state.withLock { $0.lines[replica]?.last?.connection }
     }
 
-    /// Passes an officer's question to another node of the centre. Returns nil without a line or without an answer
+    /// Passes an officer's query to another node of the centre. Returns nil without a connection or without an answer
     /// within `timeout`, which defaults to `patience`.
     ///
     /// - Parameter isAwaited: true while the answer is still wanted after the usual time.
@@ -189,19 +189,20 @@ package final class Peers: Sendable {
         return await reply.value()
     }
 
-    /// Returns the time of the last backup of a member's keys; nil if the member is away or does not report it.
+    /// Returns the time of the last backup of a member's keys; nil if the member is disconnected or does not report it.
     package func keysSaved(at replica: ReplicaID) -> UInt64? {
         if replica == own.replica { return state.withLock { $0.ownState }?().keysSavedMilliseconds }
         return programLevel(of: replica) ?? .first >= .fifth ? lastState(of: replica)?.keysSavedMilliseconds : nil
     }
 
-    /// Returns the time of the oldest backup of a member's keys; 0 if there is none, or if the member does not tell.
+    /// Returns the time of the oldest backup of a member's keys; 0 if there is none, or if the member does not report
+    /// it.
     package func oldestKeys(at replica: ReplicaID) -> UInt64 {
         let known = replica == own.replica ? state.withLock { $0.ownState }?() : lastState(of: replica)
         return known?.oldestKeysMilliseconds ?? 0
     }
 
-    // MARK: Lines
+    // MARK: Connections
 
     /// Dials, reports the state of this node, and closes silent connections, until the task is cancelled.
     func run(state ownState: @escaping @Sendable () -> PeerState) async {
@@ -261,7 +262,7 @@ package final class Peers: Sendable {
         await pause()
     }
 
-    /// True if an authority that followed this node's has signed the peer's certificate.
+    /// True if a CA that followed this node's has signed the peer's certificate.
     private func isOfLaterAuthority(_ connection: Transport.Connection) -> Bool {
         guard let held = connection.certificate else { return false }
         let own = certificate.identity
@@ -294,8 +295,8 @@ package final class Peers: Sendable {
             + "(esep centre member replace \(name) \(new))"
     }
 
-    /// Returns false for a process on older files, and closes its line. Returns false, too, if another process runs
-    /// under the same number, and then closes the lines to both.
+    /// Returns false for a process on older files, and closes its connection. Returns false, too, if another process
+    /// runs under the same number, and then closes the connections to both.
     private func admits(_ connection: Transport.Connection, _ replica: ReplicaID, name: String) -> Bool {
         let isAdmitted = state.withLock { state in
             state.lives[replica, default: DuplicatePeers()].admits(
@@ -364,7 +365,7 @@ package final class Peers: Sendable {
         handlers.down(replica)
     }
 
-    /// Handles one message. Returns false, and closes the line, if no node of the centre sends such a message.
+    /// Handles one message. Returns false, and closes the connection, if no node of the centre sends such a message.
     private func handle(
         _ message: Message, _ replica: ReplicaID, _ name: String, _ connection: Transport.Connection,
         _ handlers: Handlers
@@ -412,7 +413,7 @@ package final class Peers: Sendable {
         for connection in silent { connection.close("no data came on this connection") }
     }
 
-    /// Closes the lines to a node, for instance one that has been removed.
+    /// Closes the connections to a node, for instance one that has been removed.
     func close(_ replica: ReplicaID, reason: String) {
         for line in state.withLock({ $0.lines[replica] ?? [] }) { line.connection.close(reason) }
     }

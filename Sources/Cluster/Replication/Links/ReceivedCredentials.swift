@@ -38,11 +38,11 @@ extension NationLaw {
 /// Credentials of a territory's officers in the keyring of its node.
 package final class ReceivedCredentials: Sendable {
     private struct State {
-        /// Names that the centre has sent and that no decision here has named yet; nil before the first list of the
-        /// line. A cap can delay the decision for hours, but not the list.
+        /// Names of credentials that the centre has sent, but whose decisions have not arrived; nil before the
+        /// connection's first list. A bandwidth cap can delay a decision for hours, but not the list.
         var awaited: Set<String>?
-        /// Credentials of the last list that may not be stored yet. The centre sends a list only once on a line, and a
-        /// disk can be full.
+        /// Credentials of the last list that may not be stored yet. The centre sends a list only once on a connection,
+        /// and a disk can be full.
         var unstored: [KeyringCopy.Named] = []
         /// `NationLaw.generation` when replaced credentials were last deleted.
         var tidied: Int?
@@ -63,7 +63,7 @@ package final class ReceivedCredentials: Sendable {
     ///
     /// - Parameters:
     ///   - kept: names of credentials that stay in any case.
-    ///   - isReceipt: true for the list in a receipt, which can be older than the last list of the line.
+    ///   - isReceipt: true for the list in a receipt, which can be older than the last list of the connection.
     package func replace(with copy: KeyringCopy, keeping kept: Set<String> = [], isReceipt: Bool = false) {
         let credentials = copy.secrets.filter { $0.name.hasPrefix(OfficerSecretName.credentialMark) }
         let names = Set(credentials.map(\.name))
@@ -71,7 +71,7 @@ package final class ReceivedCredentials: Sendable {
             let staying = names.union(kept).union(isReceipt ? state.awaited ?? [] : [])
             state.awaited = isReceipt ? state.awaited?.union(names) : names
             state.tidied = nil
-            // Only credentials are taken over: the centre sends no keys of blocks on this connection.
+            // Only credentials are stored: the centre sends no keys of blocks on this connection.
             state.unstored = (isReceipt ? state.unstored : []) + credentials.filter { !$0.bytes.isEmpty }
             do throws(StorageError) {
                 let held = try store(&state)

@@ -12,7 +12,7 @@ import Vault
 package import Wire
 
 /// Server for incoming connections of a centre's node. The certificate of the peer decides what the peer may do. A peer
-/// without a certificate may only join, and one whose certificate has ended may only renew it.
+/// without a certificate may only join, and one whose certificate has expired may only renew it.
 package struct Sessions {
     let law: LawInForce
     package let levelInForce: LevelInForce
@@ -24,9 +24,9 @@ package struct Sessions {
     let rollbacks: RollbackWatch
     let joining: Joining
     let logger: Logger
-    /// Notes that a node uses a certificate of the present authority.
+    /// Notes that a node uses a certificate of the present CA.
     let noteRenewal: @Sendable (PeerCertificate) -> Void
-    /// Returns the cap of a territory's line; nil if it has none.
+    /// Returns the bandwidth cap of a territory's connection; nil if it has none.
     let lineCap: @Sendable (_ territory: String) -> LineCap?
     /// Stores a territory's report about its node. Returns false for any other message.
     let takeReport: @Sendable (Message, CentrePeer, Greeting) -> Bool
@@ -66,7 +66,7 @@ package struct Sessions {
     private func serve(_ connection: Transport.Connection, _ relays: Relays) async {
         guard let peer = connection.peer else {
             if let ended = connection.certificate {
-                // A removed node can have missed the replacement of the authority.
+                // A removed node can have missed the CA rotation.
                 if let removed = ended.name.replica, node.published.isRetired(removed) {
                     return await rivals.dismiss(connection, removed, name: ended.name.name)
                 }
@@ -126,7 +126,7 @@ package struct Sessions {
         defer { withExtendedLifetime(messages) {} }
         do throws(TransportError) {
             while let message = try await messages.next() {
-                // Until this node follows the new authority, TLS still accepts the certificate of a stolen node.
+                // Until this node follows the new CA, TLS still accepts the certificate of a stolen node.
                 if law.current.authority.isRefused(key) {
                     let reason = "it was named as stolen or lost when the authority was replaced"
                     peers.refuse(from: peer.name, reason)

@@ -11,7 +11,7 @@ struct WebRenewal {
     let directory: NodeDirectory
 
     private static let interval = Duration.seconds(2)
-    /// Time until the node asks again. The centre does not answer about the certificate of another authority.
+    /// Time until the node asks again. The centre does not answer about the certificate of another CA.
     private static let retry = Duration.seconds(86_400)
 
     /// Sends a certificate to the centre when it is due, until the task is cancelled.

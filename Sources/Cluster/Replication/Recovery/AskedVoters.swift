@@ -13,8 +13,8 @@ package struct AskedVoters: Codable, Sendable, Equatable {
         package var leader: UInt64?
         /// Last entry of its Raft log.
         package var last: UInt64 = 0
-        /// Time of the act that removed the asking node, in Unix milliseconds; 0 if it is not known. Nil if the asking
-        /// node is a member, or if the other program is too old to say it.
+        /// Time of the operation that removed the asking node, in Unix milliseconds; 0 if it is not known. Nil if the
+        /// asking node is a member, or if the other program is too old to say it.
         package var removed: UInt64?
     }
 
@@ -65,7 +65,7 @@ package struct AskedVoters: Codable, Sendable, Equatable {
             remedy: next, field: "data")
     }
 
-    /// Says that a node was removed, by an act at `milliseconds`; 0 if no act is known.
+    /// Says that a node was removed, by an operation at `milliseconds`; 0 if no operation is known.
     static func removed(_ name: String, at milliseconds: UInt64) -> Sentence {
         guard milliseconds > 0 else { return "\(name) was removed from the centre. Its number can never return." }
         return "\(name) was removed from the centre on \(Day(milliseconds: milliseconds).text)."

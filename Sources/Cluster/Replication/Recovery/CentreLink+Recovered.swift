@@ -2,12 +2,12 @@ import NodeBase
 import Transport
 import Wire
 
-/// Check of a territory that meets a recovered centre for the first time. A recovery beside a living quorum is void,
-/// and a territory that followed it could not return to the centre.
+/// Check that a territory makes on its first contact with a recovered centre. A recovery is void if the old quorum
+/// survived, and a territory that had followed it could not return to the real centre.
 extension CentreLink {
     private enum Earlier { case leads, follows, silent }
 
-    /// An election takes about a second. Voters that a recovery has given up stop as soon as they hear of it.
+    /// An election takes about a second. Voters that a recovery has excluded stop as soon as they learn of it.
     private static let tries = 10
     private static let pauseForElection = Duration.milliseconds(200)
 

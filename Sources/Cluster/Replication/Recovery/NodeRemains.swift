@@ -45,14 +45,14 @@ package struct NodeRemains: Codable, Sendable, Equatable {
         /// Last entries of the Raft log, in order.
         package var tail: [Line]
         /// True if the files were copied or restored from a backup, so that the node cannot vote. Nil in summaries of
-        /// earlier programs.
+        /// earlier releases.
         package var isCopied: Bool?
         /// Part of the Raft log that the disk has lost, so that the node cannot vote. `last` is the entry before it.
-        /// Nil if the log is whole, and in summaries of earlier programs.
+        /// Nil if the log is whole, and in summaries of earlier releases.
         package var damage: String?
-        /// Nodes of the centre that this node knows, removed ones included. Nil in summaries of earlier programs.
+        /// Nodes of the centre that this node knows, removed ones included. Nil in summaries of earlier releases.
         package var members: [Member]?
-        /// Level of the group. Nil in summaries of earlier programs.
+        /// Level of the group. Nil in summaries of earlier releases.
         package var level: UInt32?
         /// True if a territory has proved that the centre was reset to an older state; nil otherwise.
         package var isRolledBack: Bool?

@@ -2,16 +2,16 @@ import Consensus
 import Storage
 import Synchronization
 
-/// Dealings of a node of the centre with nodes outside its group, and the reason if it must leave the group itself.
+/// Tracks removed and rival nodes outside this node's group, and the reason if this node must itself leave the group.
 package final class OutsideNodes: Sendable {
     private struct State {
-        /// Reason why this node ends.
+        /// Reason why this node must stop.
         var end: String?
-        /// Times of the acts that removed nodes, in Unix milliseconds.
+        /// Times of the operations that removed nodes, in Unix milliseconds.
         var removals: [ReplicaID: UInt64] = [:]
         /// Nodes whose claim to be the centre is being judged.
         var judged: Set<ReplicaID> = []
-        /// True while this node leads or hears a leader, and the time at which that last ended.
+        /// True while this node leads or is in contact with a leader, and the time at which that last ended.
         var hasLeader = false
         var leaderLostAt: ContinuousClock.Instant?
         /// Recovered node that this node refuses, and the time of its last message.
@@ -28,12 +28,12 @@ package final class OutsideNodes: Sendable {
 
     package init() {}
 
-    /// Reason why this node ends. Only the first one counts.
+    /// Reason why this node must stop. Only the first one counts.
     package var end: String? { state.withLock { $0.end } }
 
     func end(because reason: String) { state.withLock { $0.end = $0.end ?? reason } }
 
-    /// Warning about a recovered node that runs beside this centre; nil if none has called lately.
+    /// Warning about a recovered node that runs as a rival centre; nil if none has connected lately.
     package var warning: String? {
         state.withLock { state in
             state.rival.flatMap { ContinuousClock.now - $0.at < Self.patience ? $0.sentence : nil }
@@ -42,7 +42,8 @@ package final class OutsideNodes: Sendable {
 
     func refused(_ sentence: String) { state.withLock { $0.rival = (sentence, .now) } }
 
-    /// Returns the time of a removal. `read` searches the journal for it, and is not called again once it has found it.
+    /// Returns the time of a removal. `read` searches the audit log for it, and is not called again once it has found
+    /// it.
     func removal(
         of replica: ReplicaID, _ read: () throws(StorageError) -> UInt64?
     ) throws(StorageError) -> UInt64? {
@@ -64,8 +65,8 @@ package final class OutsideNodes: Sendable {
         state.withLock { state in state.leaderLostAt.map { ContinuousClock.now - $0 < Self.electionTime } ?? false }
     }
 
-    /// True while a claim is judged and this process has heard no leader yet. Two voters that a real recovery has lost
-    /// start one after the other and must not elect a leader meanwhile.
+    /// True while a recovered node's claim is being checked and this process has not yet seen a leader. Two voters that
+    /// a valid recovery excluded may start one after the other, and must not elect a leader meanwhile.
     var withholdsVotes: Bool {
         state.withLock { !$0.judged.isEmpty && !$0.hasLeader && $0.leaderLostAt == nil }
     }

@@ -6,8 +6,8 @@ package import Records
 import Storage
 package import Vault
 
-/// Consent of two operators to the recovery of a centre, or of the only one who is left. The centre does not run then,
-/// so the store and the keyring of the remaining node decide who can sign in.
+/// Approval of a recovery by two operators, or by the only remaining one. The centre is stopped, so operators are
+/// authenticated against the store and keyring of the surviving node.
 package struct RecoveryConsent {
     /// Credentials of the operators who can sign in here, by login.
     private var credentials: [String: OfficerCredential] = [:]
@@ -39,7 +39,7 @@ package struct RecoveryConsent {
             && logins.contains { first in logins.contains { !officers.areOneOfficer(first, $0) } }
     }
 
-    /// Throws unless an operator who has not agreed yet signs in with password and one-time code.
+    /// Throws unless an operator who has not agreed yet signs in with password and TOTP code.
     package func check(
         _ request: SignInRequest, agreed: [String], atSeconds seconds: UInt64
     ) throws(NodeError) {
@@ -80,7 +80,8 @@ extension RecoveryConsent {
         }
     }
 
-    /// Lets the operators sign in, one after the other. Returns their names for the journal, or nil if nobody has to.
+    /// Lets the operators sign in, one after the other. Returns their names for the audit log, or nil if no approval is
+    /// needed.
     package func obtained(
         _ signIn: (_ operators: [String]) async throws(NodeError) -> SignInRequest
     ) async throws(NodeError) -> String? {
@@ -88,7 +89,7 @@ extension RecoveryConsent {
         var agreed: [String] = []
         while agreed.count < needed {
             let request = try await signIn(operators.filter { !agreed.contains($0) })
-            // Checked at once, because the one-time code would end while the second operator types.
+            // Checked at once, because the TOTP code would expire while the second operator types.
             try check(request, agreed: agreed, atSeconds: SystemClock.wallMilliseconds / 1000)
             agreed.append(request.login)
         }

@@ -1,10 +1,10 @@
 import Wire
 
-/// Generation of a recovered centre, and the number of its first node. Later authors and members count on from that
-/// number, and the seats of territories follow from the generation.
+/// Generation of a recovered centre, and the number of its first node. Later authors and members are numbered from
+/// there, and the territories' seats are derived from the generation.
 ///
-/// Files in place are recovered once, so both numbers can count on from the files. A backup can be restored again, and
-/// knows nothing of the centre that its earlier restore began. Only the clock tells such centres apart.
+/// A node's original files are recovered only once, so both numbers can continue from those files. A backup can be
+/// restored repeatedly, and has no record of earlier restores. Only the clock distinguishes the resulting centres.
 struct RecoveryNumbers: Equatable {
     var generation: UInt32
     var number: UInt32

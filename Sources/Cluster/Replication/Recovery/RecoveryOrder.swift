@@ -67,7 +67,7 @@ package struct RecoveryOrder: Codable, Sendable, Equatable {
     package var copy: String
     /// True once the second step has started. The node does not start until that step is complete.
     package var isBegun: Bool
-    /// Entry that the recovery replaces by a line of the journal; nil if all entries stay.
+    /// Entry that the recovery replaces with an audit log entry; nil if all entries stay.
     package var leftOut: LeftOutEntry?
 
     package var leftOutText: String? { leftOut.map { "entry \($0.index) (\($0.what))" } }

@@ -37,15 +37,15 @@ package struct RivalCentres {
 
     private var replica: ReplicaID { peers.own.replica }
 
-    /// Number of times that a recovered node is judged, and the time between them. An election takes 1 to 2 seconds.
+    /// Number of attempts to reach a verdict on a recovered node, and their interval. An election takes 1 to 2 seconds.
     private static let judgements = 40
     private static let pause = Duration.milliseconds(100)
-    /// Number of first judgements in which a voter without a leader does not give way. After its start it needs this
-    /// time to connect to the other voters. `OutsideNodes.withholdsVotes` prevents an election meanwhile.
+    /// Number of initial attempts in which a leaderless voter does not yield to the recovered centre. After its start
+    /// it needs this time to connect to the other voters. `OutsideNodes.withholdsVotes` prevents an election meanwhile.
     private static let patience = 5
 
-    /// Judges a node of a recovered centre that this node's group does not know. Both centres have the same authority,
-    /// so only one may continue.
+    /// Judges a node of a recovered centre that this node's group does not know. Both centres have the same CA, so only
+    /// one may continue.
     ///
     /// The sign: the other node has a later generation, and a number that this node's group never assigned. A node that
     /// joins or follows the recovered centre learns that number from its log before it becomes a voter.
@@ -81,7 +81,7 @@ package struct RivalCentres {
         }
     }
 
-    /// True if this node leads or hears a leader.
+    /// True if this node leads or is in contact with a leader.
     private var hasQuorum: Bool {
         let standing = node.published.standing
         return standing?.role == .leader || standing?.role == .follower && standing?.leader != nil
@@ -113,7 +113,7 @@ package struct RivalCentres {
 
     // MARK: Refusals of this node
 
-    /// Handles a refusal by another node of the centre. A node that hears a leader was not removed.
+    /// Handles a refusal by another node of the centre. A node that is in contact with a leader was not removed.
     func take(_ refusal: PeerRefusal, from peer: ReplicaID, name: String) {
         let own = files.configuration.name
         switch refusal.code {
@@ -134,7 +134,7 @@ package struct RivalCentres {
         """
     }
 
-    /// Ends this node in order. It never starts again in this directory.
+    /// Stops this node gracefully. It never starts again in this directory.
     private func endForGood(_ sentence: Sentence) {
         do throws(StorageError) {
             try SmallFile.replace(files.directory.givenUp, with: Array(sentence.text.utf8))
@@ -148,7 +148,7 @@ package struct RivalCentres {
         stopping.stop()
     }
 
-    // MARK: Nodes that are no members
+    // MARK: Nodes that are not members
 
     /// Answers a node whose number is no member of the group and can never become one, then closes the connection.
     func dismiss(_ connection: Transport.Connection, _ peer: ReplicaID, name: String) async {
@@ -163,7 +163,8 @@ package struct RivalCentres {
         connection.close("number \(peer) is no member of the centre: join again with a new token")
     }
 
-    /// Returns the refusal for a removed node. Nil for a node that was lost in a recovery, which it judges by itself.
+    /// Returns the refusal for a removed node. Nil for a node that a recovery excluded: that node checks the recovery
+    /// itself.
     private func removal(of peer: ReplicaID) -> PeerRefusal? {
         guard node.published.committedMembership?.isRetired(peer) ?? false else { return nil }
         do throws(StorageError) {
@@ -176,7 +177,7 @@ package struct RivalCentres {
         }
     }
 
-    /// Waits for the verdict of a voter from before the recovery. Returns nil if it gives way or says nothing.
+    /// Waits for the verdict of a voter from before the recovery. Returns nil if it yields or does not respond.
     private func refusal(on connection: Transport.Connection) async -> PeerRefusal? {
         let limit = Task {
             try await Task.sleep(for: Self.pause * Self.judgements)
@@ -196,7 +197,8 @@ package struct RivalCentres {
     private static let formerPause = Duration.seconds(30)
 
     /// Asks the voters from before the last recovery whether the centre had its quorum all the time. Called before a
-    /// recovered node serves anybody, so that no territory follows a false centre. Throws if such a voter has a quorum.
+    /// recovered node serves requests, so that no territory follows a false centre. Throws if such a voter has a
+    /// quorum.
     func askFormerVoters() async throws(NodeError) {
         let recovery = try NodeError.translated(store.lastRecovery(in: node.log))
         guard let recovery else { return }
@@ -219,7 +221,7 @@ package struct RivalCentres {
                 endForGood(Self.voidRecovery(name, reply.answer.name))
                 throw NodeError(.refused, Self.voidRecovery(name, reply.answer.name), remedy: EndMark.remedy)
             case .rivalQuorum: throw .rivalQuorum(name, reply.answer.name)
-            // An earlier program does not judge.
+            // An earlier release sends no verdict.
             case nil where !reply.isTold && reply.answer.leader != nil: throw .rivalQuorum(name, reply.answer.name)
             case .removed, nil: continue
             }
@@ -233,7 +235,7 @@ package struct RivalCentres {
         await asking
     }
 
-    /// Repeats the question while this node leads. The line to those voters may have been cut at the start.
+    /// Repeats the question while this node leads. The connection to those voters may have been cut at the start.
     private func keepAskingFormerVoters() async {
         while !Task.isCancelled {
             do {

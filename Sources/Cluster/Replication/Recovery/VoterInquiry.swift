@@ -18,12 +18,13 @@ package struct VoterInquiry: Sendable {
 
     struct Reply: Sendable {
         var answer: AskedVoters.Answer
-        /// True if the node was told `state`. Programs below level 4 are not: they give way even with a quorum.
+        /// True if `state` was sent to the node. Releases below level 4 do not get it: they would yield even with a
+        /// quorum.
         var isTold: Bool
         var refusal: PeerRefusal?
     }
 
-    /// Time limits. An address without a machine costs the first one.
+    /// Timeouts. An unreachable address takes the whole connect timeout.
     private static let connectMilliseconds: Int64 = 1_500
     private static let greetingMilliseconds: Int64 = 2_000
     private static let patience = Duration.milliseconds(1_500)

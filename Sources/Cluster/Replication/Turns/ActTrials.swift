@@ -6,21 +6,22 @@ import Roles
 import Storage
 import Synchronization
 
-/// Trials of the centre's acts before they are proposed (`CentreStore.failure(of:wallMilliseconds:)`).
+/// Dry-runs administrative operations before they are proposed (`CentreStore.failure(of:wallMilliseconds:)`).
 ///
-/// Callers take turns from the trial until the outcome. Two acts that pass their trials alone can fail together.
+/// Callers are serialised from the dry run until the outcome, because two operations that succeed separately can fail
+/// together.
 final class ActTrials: Sendable {
     private let store: CentreStore
-    /// Reply that the last caller gives when its acts have their outcomes.
+    /// Reply that the last caller gives when its operations have their outcomes.
     private let last = Mutex<Reply<Bool>?>(nil)
-    /// A trial waits for the applier's transaction, so it needs a thread that may block.
+    /// A dry run waits for the applier's transaction, so it needs a thread that may block.
     private let queue = DispatchQueue(label: "esep.centre.trials", qos: .userInitiated)
 
     init(store: CentreStore) {
         self.store = store
     }
 
-    /// Tries the acts, and then calls `commit`. Throws if they cannot be applied.
+    /// Dry-runs the operations, and then calls `commit`. Throws if they cannot be applied.
     func commitIfApplicable(
         _ acts: [OwnAct], _ commit: () async -> [OwnOutcome]
     ) async throws(NodeError) -> [OwnOutcome] {

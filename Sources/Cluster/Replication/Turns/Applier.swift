@@ -34,7 +34,7 @@ final class Applier: Sendable {
         var waiting: [Replica.CommittedRange] = []
         /// Bytes of the entries in `waiting`.
         var held = 0
-        /// Least index for which a read waits.
+        /// Lowest index for which a read waits.
         var awaitedIndex: LogIndex?
         /// Called when the search index is complete. Nil if it is already.
         var whenIndexed: (@Sendable () -> Void)?
@@ -67,7 +67,7 @@ final class Applier: Sendable {
         self.logger = logger
         self.plant = plant
         store.applying.open()
-        // An unreadable entry is reported when its turn comes.
+        // An unreadable entry is reported when the applier reaches it.
         guard let fatal = try? store.fatalEntry(in: log) else { return }
         logger.log(
             level: fatal.isRepeated ? .error : .notice,
@@ -171,7 +171,7 @@ final class Applier: Sendable {
             if store.needsCheckpoint {
                 runCheckpoint(listener) { () throws(StorageError) in try store.startCheckpoint() }
             }
-            // Many short pauses slow a backlog down to the disk's speed. One long wait would delay acts.
+            // Many short pauses throttle a backlog to the disk's speed. One long wait would delay admin operations.
             if open.span.hasBatch { store.waitForLateCheckpoint() }
         }
     }
@@ -263,7 +263,8 @@ private struct OpenTransaction {
     var latest: CentreStore.Application?
     /// Batch that was taken last, until its progress is reported.
     var unreported: (index: LogIndex, bytes: Int)?
-    /// Time of the last report. Commits and pauses since then count as work, because acts wait for them, too.
+    /// Time of the last report. Commits and pauses since then count as work, because administrative operations wait for
+    /// them, too.
     var reported: ContinuousClock.Instant
 
     mutating func takeProgress() -> ApplyProgress? {

@@ -9,8 +9,9 @@ import Storage
 import Synchronization
 import Wire
 
-/// Commits the acts of this node of the centre. An answer that names persons needs three steps
-/// (design, "National query"): read applied state, commit an access entry that names the subjects, then answer.
+/// Commits the administrative operations (*acts*) and audit log entries of this centre node. A query that returns
+/// persons has three steps (design, "National query"): read applied state, commit an audit log entry that lists the
+/// subjects, then respond.
 package struct CentreActs: Sendable {
     package let node: CentreNode
     let drafters: DrafterPool
@@ -20,7 +21,8 @@ package struct CentreActs: Sendable {
         self.drafters = drafters
     }
 
-    /// Commits acts of the centre. Returns one outcome for each act. Throws if the trial of an act fails.
+    /// Commits administrative operations of the centre. Returns one outcome for each operation. Throws if the dry run
+    /// of an operation fails.
     package func commit(_ acts: [OwnAct]) async throws(NodeError) -> [OwnOutcome] {
         let outcomes =
             acts.contains(where: \.needsTrial) ? try await commitAfterTrial(acts) : await node.act(acts).value()
@@ -30,7 +32,7 @@ package struct CentreActs: Sendable {
     }
 
     private func commitAfterTrial(_ acts: [OwnAct]) async throws(NodeError) -> [OwnOutcome] {
-        // A trial proves something only on a store that has the entries of all earlier leaders.
+        // A dry run proves something only on a store that has the entries of all earlier leaders.
         let published = node.published
         if published.isWaitingForSpace { throw NodeError(Unavailability.diskFull) }
         if published.openTerm == nil || published.isRising, await node.readable(.cards) == nil {
@@ -39,7 +41,7 @@ package struct CentreActs: Sendable {
         return try await node.trials.commitIfApplicable(acts) { await node.act(acts).value() }
     }
 
-    // MARK: Position of an answer
+    // MARK: Read index
 
     /// Returns an applied index from which an answer may be read. A leader has confirmed with a quorum that it still
     /// leads.
@@ -53,12 +55,12 @@ package struct CentreActs: Sendable {
         return index.number
     }
 
-    /// Returns the applied index for an audited answer, and the term in which this node leads.
+    /// Returns the applied index for an audited read, and the term in which this node leads.
     ///
-    /// A leader has applied everything that was acknowledged to anybody. The access entry commits only if the node
-    /// still leads in the same term (design, "National query"). The answer therefore needs no other confirmation by a
-    /// quorum. A node that does not lead returns a confirmed index and no term. The access entry can need a new level
-    /// of the group, so the answer also waits for a raise.
+    /// A leader has applied every acknowledged write. The audit log entry commits only if the node still leads in the
+    /// same term (design, "National query"), so the read needs no other quorum check. A node that does not lead returns
+    /// a confirmed index and no term. The entry may need a new feature level, so the read also waits for a pending
+    /// upgrade of the level.
     package func leaderPosition() async throws(NodeError) -> (position: UInt64, term: Term?) {
         if let read = FollowerReads.current { return (read.confirmed.index, nil) }
         let published = node.published
@@ -66,8 +68,8 @@ package struct CentreActs: Sendable {
         return (published.applied.number, term)
     }
 
-    /// Throws if this node no longer leads in `term`. Call this after the commit of the access entry: otherwise a newer
-    /// leader could have committed newer data before the read.
+    /// Throws if this node no longer leads in `term`. Call this after the commit of the audit log entry: otherwise a
+    /// newer leader could have committed newer data before the read.
     package func requireLead(in term: Term?) throws(NodeError) {
         guard let term, node.published.openTerm != term else { return }
         throw NodeError(
@@ -81,10 +83,10 @@ package struct CentreActs: Sendable {
         FollowerReads.current?.confirmed.contacts ?? node.published.contacts
     }
 
-    // MARK: Access entries
+    // MARK: Audit log entries
 
-    /// Commits the access entries of a query before its answer is sent. One entry holds a limited number of subjects. A
-    /// query with more subjects makes several entries with the same basis, purpose and terms.
+    /// Commits the audit log entries of a query before its answer is sent. One entry holds a limited number of
+    /// subjects. A query with more subjects makes several entries with the same basis, purpose and terms.
     package func journal(
         _ action: String, _ subjects: [SubjectNumber], at position: UInt64, terms: String, _ caller: Caller
     ) async throws(NodeError) {
@@ -155,7 +157,7 @@ package struct CentreActs: Sendable {
         }
     }
 
-    /// Returns an access entry with sealed notes.
+    /// Returns an audit log entry with encrypted notes.
     package func access(
         _ action: String, _ subjects: [SubjectNumber], at position: UInt64, terms: String, _ caller: Caller
     ) throws(NodeError) -> AccessEntry {
@@ -181,7 +183,7 @@ extension NodeError {
 }
 
 extension CentreNode {
-    /// Returns true while a recovered centre can have data in clear that were blocked or destroyed after its last
+    /// Returns true while a recovered centre can have readable data that were restricted or destroyed after its last
     /// entry. Call this only after the node has confirmed a position to read from.
     nonisolated func awaitsLostActs() throws(StorageError) -> Bool {
         if let known = knownLostActs.withLock({ $0 }) { return known }

@@ -4,8 +4,8 @@ package import Roles
 package import Storage
 package import Uplink
 
-/// Calls from the turns of `CentreNode` into the rest of the node. Each call runs on the thread of the turns and
-/// returns at once. Only `plant` runs on the applier's thread; its effect is durable when it returns.
+/// Calls from the event loop of `CentreNode` into the rest of the node. Each call runs on the thread of the event loop
+/// and returns at once. Only `plant` runs on the applier's thread; its effect is durable when it returns.
 package struct CentreCallbacks: Sendable {
     /// Name for the error of a closure. The compiler does not count such an error as a use of its import.
     package typealias Failure = StorageError
@@ -13,7 +13,7 @@ package struct CentreCallbacks: Sendable {
     var send: @Sendable (RaftMessage) -> Void
     var refused: @Sendable (ReplicaID, String) -> Void
     var copyNeeded: @Sendable (ReplicaID) -> Void
-    /// Replaces the store by the complete copy of the leader's store in the node's directory, as the write describes.
+    /// Installs the complete snapshot in the node's directory in place of the store, as the write describes.
     var install: @Sendable (LogWrite) -> Void
     /// Derives and stores the keys of an author that was just seated.
     var plant: @Sendable (AuthorNumber) throws(Failure) -> Void
@@ -21,11 +21,11 @@ package struct CentreCallbacks: Sendable {
     var reseat: @Sendable (Session, CentrePeer, Reseat) -> Void
     /// Adds the keys to the logs that are marked with `hasKeys`.
     var addKeys: @Sendable ([TerritoryLog]) -> [TerritoryLog]
-    /// Returns the checkpoint of the store. Runs beside the turns.
+    /// Returns the checkpoint of the store. Runs outside the event loop.
     var checkpoint: @Sendable () throws(Failure) -> [UInt8]
     var became: @Sendable (Replica.RoleStatus) -> Void
-    /// Tells that the start entry of this lead is applied. From now on every node of the centre can open what this one
-    /// seals.
+    /// Called once this leader's start entry is applied. From then on, every centre node can decrypt what this one
+    /// encrypts.
     var opened: @Sendable () -> Void
 
     package init(

@@ -4,7 +4,7 @@ package import Roles
 package import Wire
 
 extension CentreNode {
-    /// Question of a territory that only the centre answers.
+    /// National query that a territory has sent to the centre.
     package struct NationalQuestion: Sendable {
         package var session: Session
         package var peer: CentrePeer
@@ -18,7 +18,7 @@ extension CentreNode {
         package var contacts: [AuthorNumber: CentreContact] = [:]
         /// Logs of absent seats that other nodes deliver; empty if this node does not lead.
         package var deliveries: [AuthorNumber: CopyDelivery] = [:]
-        /// Positions up to which the territories' nodes have taken their downlinks, as far as this node knows.
+        /// Positions up to which the territories' nodes have received their downlinks, as far as this node knows.
         package var downlinksTaken: [AuthorNumber: DownlinkPosition] = [:]
         /// Role and term of this replica, and the leader if known.
         package var standing: Replica.RoleStatus?
@@ -44,7 +44,7 @@ extension CentreNode {
         package var clockFault: String?
         /// Obstacles to leading, of this node and of the connected ones.
         package var leadObstacles: [ReplicaID: LeadObstacle] = [:]
-        /// Lead of this node's clock over those of the other members, in milliseconds; nil if no other clock is known.
+        /// Milliseconds by which this node's clock is ahead of the other members'; nil if no other clock is known.
         package var clockAhead: Int64?
         /// The highest level that each connected node supports, and that of this node.
         package var supportedLevels: [ReplicaID: Level] = [:]

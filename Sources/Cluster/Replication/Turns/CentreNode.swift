@@ -12,16 +12,15 @@ import Uplink
 import Vault
 import Wire
 
-/// Node of the centre: carries out what `Roles.Centre` decides, with a real disk, real connections and real time.
+/// Event loop of a centre node: executes the decisions of `Roles.Centre` with a real disk, network and clock.
 ///
-/// The node runs one turn after another on one thread that may block. A turn commits once. Then its effects leave, and
-/// the acknowledgements of the commit become input of the next turn. `Applier` applies committed entries beside the
-/// turns.
+/// The loop runs on one thread that may block. Each iteration (a *turn*) commits once and then releases its effects.
+/// The acknowledgements of the commit become input of the next turn. `Applier` applies committed entries concurrently.
 package actor CentreNode: TurnTaking {
     package nonisolated let executor = TurnExecutor(label: "esep.centre.turns")
     package nonisolated var unownedExecutor: UnownedSerialExecutor { executor.asUnownedSerialExecutor() }
 
-    /// Name of the authority's key in the keyring.
+    /// Name of the CA's key in the keyring.
     package static let authorityKeyName = "authority"
     /// Largest number of inputs in one turn. The role also limits the bytes that it proposes.
     static let inputsPerTurn = 512
@@ -34,7 +33,7 @@ package actor CentreNode: TurnTaking {
     package nonisolated let watch = TurnWatch()
     package nonisolated let refusedLogs: RefusedLogs
     nonisolated let acts = Replies<[OwnOutcome]>()
-    /// Replies to `look`: nil once the access entries are committed, otherwise the reason why they are not.
+    /// Replies to `look`: nil once the audit log entries are committed, otherwise the reason why they are not.
     nonisolated let looks = Replies<OwnOutcome?>(first: CentreNode.firstLook)
     static let firstLook: UInt64 = 1 << 60
     nonisolated let reads = Replies<LogIndex?>(first: 1 << 63)
@@ -50,7 +49,7 @@ package actor CentreNode: TurnTaking {
     static let questionsWaiting = 1_024
 
     private nonisolated let publishing = Mutex(PublishedState())
-    /// State after the last turn. A leader whose turns stand still appears without the lead (`Standstill`).
+    /// State after the last turn. A leader whose event loop is stalled is not reported as leader (`Standstill`).
     package nonisolated var published: PublishedState {
         var state = publishing.withLock { $0 }
         let (standstill, voters) = (watch.standstillMilliseconds, state.membership?.voters.count ?? 1)
@@ -59,8 +58,7 @@ package actor CentreNode: TurnTaking {
         return state
     }
 
-    /// Result of the first lead: true once this replica leads and its start entry is applied, false if the node stops
-    /// before.
+    /// Resolves to true once this replica leads and its start entry is applied, false if the node stops before.
     nonisolated let opened = Reply<Bool>()
 
     /// Value of `awaitsLostActs`. Nil until it is needed: the entry about a recovery is applied after the start.
@@ -72,7 +70,7 @@ package actor CentreNode: TurnTaking {
     /// Checkpoint that covers all downlink items that were read so far.
     private nonisolated let checkpoint = Mutex<[UInt8]>([])
 
-    /// Means to answer heartbeats while a turn waits for the disk, and the start of that wait. Nil outside such waits.
+    /// Responder to heartbeats while a turn waits for the disk, and the start of that wait. Nil outside such waits.
     private nonisolated let pulse = Mutex<(pulse: Pulse, since: ContinuousClock.Instant)?>(nil)
     /// Length of the waits in which `pulse` answers heartbeats. After a shorter wait the next turn answers soon enough.
     /// A disk that hangs longer counts as dead, and the leader must notice that.
@@ -127,13 +125,12 @@ package actor CentreNode: TurnTaking {
     /// Returns position and membership for a snapshot at an applied index; nil if the log no longer contains the index.
     package func head(at index: LogIndex) -> SnapshotHead? { role.replica.snapshotHead(at: index) }
 
-    /// Completes the search index beside the turns, if a start found that much of it is missing.
+    /// Completes the search index outside the event loop, if a start found that much of it is missing.
     nonisolated func completeIndex() {
         applier.completeIndex(listener: receiveApplied) { self.give(.indexed) }
     }
 
-    /// Runs the waiting turns, the last of this node. A leader first applies what is committed, because callers wait
-    /// for it.
+    /// Drains the event loop at shutdown. A leader first applies what is committed, because callers wait for it.
     package func finish() {
         drainTurns()
         if role.isLeader {
@@ -195,8 +192,8 @@ package actor CentreNode: TurnTaking {
         for remark in turn.remarks { logger.warning("\(remark)") }
         for effect in turn.immediateEffects { perform(effect) }
         var committed: Duration?
-        // A leader whose applier waits for a hung disk proposes nothing more, so its turns would never meet the fault.
-        // With this commit they stand still, too. Long work on a sound disk only costs a sync.
+        // If the applier hangs on the disk, the leader stops proposing, and its event loop would never notice the
+        // fault. This forced commit makes the loop stall, too. If the applier is merely busy, it costs one sync.
         let triesDisk = applier.takeStandstill()
         if !turn.storesNothing || triesDisk {
             let own = role.replica.pulse.map { (pulse: $0, since: ContinuousClock.now) }
@@ -220,7 +217,7 @@ package actor CentreNode: TurnTaking {
         if !turn.storesNothing { reading.async { [log] in log.prepare() } }
     }
 
-    /// Passes the applier's report to the turns. Runs on the applier's thread.
+    /// Passes the applier's report to the event loop. Runs on the applier's thread.
     private nonisolated func receiveApplied(_ report: Applier.Report) {
         switch report {
         case .progress(let progress): give(.progress(progress))
@@ -258,8 +255,8 @@ package actor CentreNode: TurnTaking {
         }
     }
 
-    /// Stops the node so that a complete copy of the leader's store can replace this node's store. The Raft log starts
-    /// again after the copy. `write` holds all that must be stored of this turn.
+    /// Stops the node so that a complete snapshot from the leader can replace its store. The Raft log restarts after
+    /// the snapshot. `write` holds everything that this turn must persist.
     private func leaveForCopy(_ write: LogWrite) {
         isHalted = true
         logger.notice("stopping: a copy of the leader's store replaces the store of this node")
@@ -268,7 +265,7 @@ package actor CentreNode: TurnTaking {
     }
 
     private func halt(_ reason: String) {
-        // A read beside the turns may fail because the node has already closed its files. That is no failure.
+        // A read outside the event loop may fail because the node has already closed its files. That is no failure.
         guard !isHalted else { return }
         isHalted = true
         logger.critical("\(reason)")
@@ -276,7 +273,7 @@ package actor CentreNode: TurnTaking {
         onFatal(reason)
     }
 
-    /// Handles a failure outside the turns. No turn is undone.
+    /// Handles a failure outside the event loop. No turn is undone.
     nonisolated func failBeside(_ error: StorageError) {
         // Reported at once, because after the last turn this node ignores failures.
         if case .failedSync = error { onFatal("\(error)") }
@@ -296,7 +293,7 @@ package actor CentreNode: TurnTaking {
         role = before
         isFull = true
         publishing.withLock { $0.isWaitingForSpace = true }
-        // After a failure outside the turns, the last turn has left inputs, such as the proof that its write is stored.
+        // After a failure outside the event loop, inputs from the last turn remain, such as its write acknowledgement.
         deferred += inputs.filter(keepForSpace)
         lines.closeAll(reason: Self.fullDisk)
         seatings.giveAll(nil)
@@ -323,8 +320,8 @@ package actor CentreNode: TurnTaking {
         runTurns()
     }
 
-    /// Serves reads while the disk is full. Acts are refused, and connections are closed; territories send again later.
-    /// The inputs of the failed turn wait for space.
+    /// Serves reads while the disk is full. Operations are refused, and connections are closed; territories send again
+    /// later. The inputs of the failed turn wait for space.
     private func serveWithoutSpace() -> Bool {
         let inputs = mailbox.take(atMost: Self.inputsPerTurn)
         deferred += inputs.filter(keepForSpace)
@@ -339,8 +336,8 @@ package actor CentreNode: TurnTaking {
             answer(ticket, given.map { _ in refusal })
         case .linkUp(let session, _, _): perform(.close(session, reason: Self.fullDisk))
         case .read(let ticket, _):
-            // The only voter needs no quorum to confirm its lead, and no answer has shown entries that are not applied
-            // yet. Any other node would need a turn to ask the others.
+            // The only voter needs no quorum to confirm its leadership, and no answer has shown entries that are not
+            // applied yet. Any other node would need a turn to ask the others.
             let isAlone = role.isLeader && role.replica.followers.isEmpty
             reads.give(ticket.number, isAlone ? role.applied : nil)
         case .change(let ticket, _), .transfer(let ticket, _): changes.give(ticket.number, .refused(.busy))
@@ -368,7 +365,7 @@ package actor CentreNode: TurnTaking {
             let known = lines.level(of: session)
             readBeside { [self] store throws(StorageError) in
                 var items = try store.downlink(of: territory, from: first, maximumBytes: maximumBytes)
-                // Items that an older program cannot read wait until the territory has a newer program.
+                // Items that an older release cannot read wait until the territory has a newer program.
                 if known < store.levelInForce.current { items = DownlinkItem.readable(items, at: known) }
                 if known.blockCipher == .gcm { items = DownlinkItem.resealedWithGCM(items) }
                 let newest = try duties.checkpoint()
@@ -385,7 +382,7 @@ package actor CentreNode: TurnTaking {
             downlink.checkpoint = checkpoint.withLock { $0 }
             lines.send(.downlink(downlink), to: session)
         case .send(let session, .logs(let logs)):
-            // An older program closes the connection at this message.
+            // An older release closes the connection at this message.
             if lines.level(of: session) >= .fifth { lines.send(.logs(duties.addKeys(logs)), to: session) }
         case .send(let session, let message):
             lines.send(message, to: session)

@@ -5,7 +5,7 @@ package import Records
 package import Storage
 
 extension Logger {
-    /// Says how much of the search index is still to be made.
+    /// Logs how many rows the search index still lacks.
     package func note(rowsToIndex left: EntryIndex) {
         notice(
             "the search index lacks \(left) rows. They are being added, which takes about a minute for each million.")
@@ -19,7 +19,7 @@ extension NodeIndex {
         return lacks == 0 ? nil : "The node is making its search index, which still lacks \(lacks) rows."
     }
 
-    /// Says that the node makes the index again.
+    /// Logs that the node is rebuilding the index.
     package func reportDeletion(to logger: Logger) {
         guard let deletion else { return }
         logger.notice(

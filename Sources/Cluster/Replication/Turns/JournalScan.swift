@@ -2,28 +2,28 @@ import Law
 import NodeBase
 import Records
 
-/// Search through a territory's journal, from the newest entry back.
+/// Scans a territory's audit log backwards from the newest entry.
 ///
-/// It reads on after the last wanted line, until it knows how often each officer looked on the days of the lines. Only
-/// if somebody looked often, it also reads the days before, to learn what is usual for the officer.
+/// After the last match, the scan continues until it has counted each officer's reads on the days of the matches. Only
+/// if a count is high does it also read earlier days, to find the officer's usual rate.
 struct JournalScan {
     private let filter: JournalFilter
-    /// Wanted lines, the newest first.
+    /// Matching entries, the newest first.
     private(set) var lines: [JournalLine] = []
     private(set) var looks = LookCounts()
     private(set) var isComplete = false
     /// Time of the last entry that was read.
     private(set) var lastMilliseconds: UInt64?
-    /// True if all wanted lines were found.
+    /// True if all requested entries were found.
     private(set) var hasLines = false
-    /// Day of the last entry after the wanted lines. All entries of such a day are counted.
+    /// Day of the last entry scanned after the matches. All entries of such a day are counted.
     private var countedDay: Day?
 
     init(_ filter: JournalFilter) {
         self.filter = filter
     }
 
-    /// Counts an entry. Returns true if the entry may be wanted, so that its notes must be opened.
+    /// Counts an entry. Returns true if the entry may match the filter, so that its notes must be decrypted.
     mutating func take(_ entry: Entry, in territory: String) -> Bool {
         lastMilliseconds = entry.stamp.milliseconds
         let day = Day(milliseconds: entry.stamp.milliseconds)
@@ -39,14 +39,14 @@ struct JournalScan {
         return false
     }
 
-    /// Returns true if the looks of this day must be counted for the marks of the lines.
+    /// Returns true if this day's reads must be counted to flag matches as unusual.
     private func isCompared(_ day: Day) -> Bool {
         guard let days = lines.comparedDays else { return false }
         let firstShown = days.lowerBound.adding(days: Int(LookCounts.comparedDays))
         return day >= firstShown || day >= days.lowerBound && looks.exceedUsual
     }
 
-    /// Adds a line if it is wanted.
+    /// Adds an entry if it matches the filter.
     mutating func add(_ line: JournalLine) {
         guard !hasLines else { return }
         let isWanted =

@@ -1,9 +1,9 @@
 package import Accounts
 import Wire
 
-/// Division of a query's subjects into access entries, because one entry holds a limited number of subjects.
+/// Splits a query's subjects into audit log entries, because one entry holds a limited number of subjects.
 package enum LookPages {
-    /// Number of access entries in one proposal: 2 MiB if all are full.
+    /// Number of audit log entries in one proposal: 2 MiB if all are full.
     private static let entriesAtOnce = 16
 
     /// Returns the subjects by proposal and entry. A query that finds nobody still makes one entry, without subjects.

@@ -4,8 +4,9 @@ import Dispatch
 import NodeBase
 import Synchronization
 
-/// Prepares proposals on a separate thread while earlier ones are applied: decodes, chains, opens and merges entries.
-/// Proposals are prepared in log order, because the blocks of an author need the salt of the author's last start.
+/// Prepares proposals on a separate thread while earlier ones are applied: decodes, chains, decrypts and merges
+/// entries. Proposals are prepared in log order, because the blocks of an author need the salt of the author's last
+/// start.
 ///
 /// A prepared batch is kept until it is applied and stored. If a full disk undoes the transaction, the batch is not
 /// prepared again.

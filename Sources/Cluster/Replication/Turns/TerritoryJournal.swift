@@ -8,8 +8,8 @@ import StoreBase
 import TerritoryShard
 import Wire
 
-/// Access and control entries in the log of a territory's node. Records are shown only after their access entries are
-/// durable.
+/// Audit log of a territory's node: the access and control entries in its log. Records are shown only after their
+/// access entries are durable.
 package struct TerritoryJournal: Sendable {
     let node: TerritoryNode
     let drafters: DrafterPool
@@ -55,7 +55,7 @@ package struct TerritoryJournal: Sendable {
             if awaited == nil {
                 try add(line, to: &scan)
             } else if let entry = line.entry {
-                // Reads on earlier pages count for the marks of unusual days.
+                // Reads on earlier pages also count when days are flagged as unusual.
                 _ = scan.take(entry, in: node.seat.territory)
             }
             if awaited == line.at.packed { awaited = nil }
@@ -100,8 +100,8 @@ package struct TerritoryJournal: Sendable {
         try await shown([record], as: action, caller)[0]
     }
 
-    /// Returns records that may be shown. They are complete once their access entries are durable. If the node cannot
-    /// write these entries (full disk, fenced node), the records contain only values that are not sealed.
+    /// Returns records that may be shown. They are complete once their audit log entries are durable. If the node
+    /// cannot write these entries (full disk, fenced node), the records contain only values that are not encrypted.
     package func shown(
         _ records: [ReadRecord], as action: String, _ caller: Caller
     ) async throws(NodeError) -> [ReadRecord] {
@@ -120,10 +120,10 @@ package struct TerritoryJournal: Sendable {
         }
     }
 
-    /// Number of records that one access entry names. Their numbers fit into its block with much room to spare.
+    /// Number of records that one audit log entry names. Their numbers fit into its block with much room to spare.
     private static let recordsOfEntry = 500
 
-    /// Writes an access entry for an act of an operator that concerns no person.
+    /// Writes an audit log entry for an operator's action that concerns no person.
     package func write(
         _ action: String, _ what: String, at position: UInt64, _ caller: Caller
     ) async throws(NodeError) {
@@ -150,7 +150,7 @@ extension JournalLine {
     /// Action shown for an entry that this program cannot read.
     static let unreadable = "entry.unreadable"
 
-    /// Returns nil for a document, because the journal consists of access and control entries.
+    /// Returns nil for a document, because the audit log consists of access and control entries.
     init?(_ entry: Entry, at address: LogAddress, author: String, notes: [Write]) {
         switch entry.body {
         case .document: return nil

@@ -5,13 +5,13 @@ import Roles
 import Uplink
 
 extension TerritoryNode {
-    /// Sends a question to the centre and returns the answer.
+    /// Sends a query to the centre and returns the answer.
     package nonisolated func askCentre(_ question: [UInt8], patience: Duration) async throws(NodeError) -> [UInt8] {
         guard let session = lines.newest else { throw .noLine }
         let (number, reply) = questions.open()
         let begun = ContinuousClock.now
         lines.send(.question(number: number, bytes: question), to: session)
-        // A line that was closed before the question was noted has not ended it.
+        // If the connection closed before the query was registered, the close did not cancel the query.
         if lines.newest != session { questions.give(number, nil) }
         let questions = questions
         let giveUp = Task {

@@ -5,12 +5,14 @@ import Roles
 import StoreBase
 import TerritoryShard
 
-/// Permission to show numbers that a read has found. A read sees an entry before the partner has it.
+/// Keeps reads from revealing the number of a document that is not yet replicated. A read sees a locally committed
+/// entry before the partner node has acknowledged it.
 extension TerritoryNode {
-    /// Waits until the partner has the entries that are committed now, if the role holds numbers back. Call it after
-    /// the read.
+    /// Waits until the partner has acknowledged all entries committed so far, if the role is withholding unreplicated
+    /// numbers. Call this after the read.
     ///
-    /// - Returns: a test that is false for entries whose numbers must not be shown.
+    /// - Returns: a predicate that is true if an entry's number may be shown. If the wait fails, it is false for this
+    ///   node's own entries that neither the centre nor a partner has acknowledged.
     package nonisolated func showable() async throws(NodeError) -> @Sendable (LogAddress) -> Bool {
         guard store.formers.contains(where: { $0.kind != .continued }) else { return { _ in true } }
         let (ticket, reply) = recordings.open()
@@ -22,7 +24,7 @@ extension TerritoryNode {
         return { $0.author != self.seat.author || $0.index <= last }
     }
 
-    /// Throws if the number of one of these entries must not be shown.
+    /// Throws if the number of one of these entries must be withheld because the entry is not yet replicated.
     package nonisolated func requireShowable(_ entries: [LogAddress]) async throws(NodeError) {
         guard entries.contains(where: { $0.author == seat.author }), try await !entries.allSatisfy(showable()) else {
             return

@@ -14,10 +14,10 @@ import Transport
 import Vault
 import Wire
 
-/// Node of a territory: carries out what `Roles.Territory` decides, with a real disk, a real connection and real time.
+/// Event loop of a territory's node: executes the decisions of `Roles.Territory` with a real disk, network and clock.
 ///
-/// The node runs one turn after another on one thread that may block. A turn takes all waiting inputs, lets the role
-/// decide, commits once and then releases the other effects. This type decides nothing about the protocol.
+/// The loop runs on one thread that may block. Each iteration (a *turn*) passes all waiting inputs to the role, commits
+/// once and then releases the other effects. This type contains no protocol logic.
 package actor TerritoryNode: TurnTaking {
     package nonisolated let executor = TurnExecutor(label: "esep.territory.turns")
     package nonisolated var unownedExecutor: UnownedSerialExecutor { executor.asUnownedSerialExecutor() }
@@ -35,7 +35,7 @@ package actor TerritoryNode: TurnTaking {
     private let storing: TerritoryStoring
     package nonisolated let lines = OpenConnections()
     package nonisolated let partnerLines = OpenConnections()
-    /// Stored before the answers of a turn leave, so that no answer claims the copies of an earlier turn.
+    /// Updated before a turn releases its responses, so that no response reports a stale number of copies.
     private nonisolated let partnerStanding: Mutex<PartnerStanding?>
     /// Orders of the role to dial the partner.
     nonisolated let partnerCalls: AsyncStream<Void>
@@ -77,7 +77,7 @@ package actor TerritoryNode: TurnTaking {
     private var isBusy = false
     private var idleness = Idleness()
 
-    /// Judge of the blocks that do not open.
+    /// Determines why a block cannot be decrypted.
     package nonisolated var blocks: ShardBlocks {
         ShardBlocks(in: store, opener: opener, keyring: keyring, law: law.current)
     }
@@ -110,7 +110,7 @@ package actor TerritoryNode: TurnTaking {
         isLacking = Mutex(role.lacksRecords)
     }
 
-    /// State of the second copy; nil for a node without a partner.
+    /// State of replication to the partner; nil for a node without a partner.
     package nonisolated var partner: PartnerStanding? { partnerStanding.withLock { $0 } }
 
     /// State of the role for answers to callers.
@@ -135,14 +135,14 @@ package actor TerritoryNode: TurnTaking {
         package var registrationStop: Unavailability?
         package var clockOffset: Int64?
         package var trust: DirectoryTrust
-        /// Limit for data on the line, from the centre's last welcome.
+        /// Bandwidth cap from the centre's last welcome.
         package var cap: LineCap
         package var stalledSeconds: UInt64?
         /// Reason why the centre refuses the next entries of this log.
         package var logRefusal: String?
     }
 
-    /// Passes the bytes of all connections so far to the role, which charges them to the line's cap.
+    /// Passes the bytes of all connections so far to the role, which charges them to the bandwidth cap.
     package nonisolated func countTraffic() {
         let traffic = lines.traffic
         give(periodic: .traffic(sent: traffic.wireOut, received: traffic.wireIn))
@@ -151,7 +151,7 @@ package actor TerritoryNode: TurnTaking {
     /// Progress of the logs that the other seats of this territory wrote.
     package nonisolated var formers: [FormerProgress] { store.formers }
 
-    /// Runs the waiting turns, the last of this node. Callers whose entries are not stored get an answer that says so.
+    /// Drains the event loop at shutdown. Callers whose entries are not stored get an answer that says so.
     package func finish() {
         drainTurns()
         isHalted = true
@@ -179,8 +179,8 @@ package actor TerritoryNode: TurnTaking {
     package func takeTurn() -> Bool {
         guard !isHalted else { return false }
         watch.moved()
-        // Several callers submit, and each turn costs a sync. Threads that want this core prepare more of their
-        // documents, so they run first, and one turn stores these too. With an idle core, the call returns at once.
+        // Group commit: each turn costs a sync. Yielding lets other threads on this core prepare more documents, which
+        // the same turn then stores. On an idle core, the call returns at once.
         if isBusy, mailbox.count > 0 { sched_yield() }
         let inputs = deferred + mailbox.take(atMost: Self.inputsPerTurn, isLast: deferred.isEmpty)
         isBusy = !inputs.isEmpty
@@ -240,7 +240,7 @@ package actor TerritoryNode: TurnTaking {
         if idleness.isLong, store.canCheckpoint { runCheckpoint { () throws(StorageError) in try store.checkpoint() } }
     }
 
-    /// Handles a failure outside the turns. No turn is undone.
+    /// Handles a failure outside the event loop. No turn is undone.
     nonisolated func failBeside(_ error: StorageError) {
         // Reported at once, because after the last turn this node ignores failures.
         if case .failedSync = error { onFatal("\(error)") }
@@ -257,7 +257,7 @@ package actor TerritoryNode: TurnTaking {
             // The node would also have to store what the connection brings, and would fail again. The centre sends it
             // again in the next session, when there is space.
             lines.closeAll(reason: "the territory's disk is full")
-            // After a failure outside the turns, `deferred` holds inputs that did not fit into the last turn.
+            // After a failure outside the event loop, `deferred` holds inputs that did not fit into the last turn.
             deferred = [.space(false)] + (deferred + inputs).filter { !$0.isOfLine }
             return
         }
@@ -265,7 +265,7 @@ package actor TerritoryNode: TurnTaking {
     }
 
     private func halt(_ error: StorageError) {
-        // A read beside the turns that ends after the node has closed its files is no failure.
+        // A read outside the event loop that ends after the node has closed its files is no failure.
         guard !isHalted else { return }
         isHalted = true
         logger.critical("\(error)")
@@ -295,8 +295,8 @@ package actor TerritoryNode: TurnTaking {
         case .probeSpace: give(.space(DiskSpace.isEnough(at: directory)))
         case .drawSeed: give(.seed(try reseating.seed(for: store)))
         case .moveAside:
-            // The moved entries go before any other input, because they are sealed for the indexes that follow this
-            // turn.
+            // Entries moved out of quarantine go before any other input, because they are encrypted for the indexes
+            // that follow this turn.
             if let moved = try moving.next(after: role.state.last) { deferred.insert(moved, at: 0) }
         }
     }
@@ -353,7 +353,7 @@ package actor TerritoryNode: TurnTaking {
         }
     }
 
-    /// Reads from a snapshot beside the turns. The result stays valid, because stored entries never change.
+    /// Reads from a snapshot outside the event loop. The result stays valid, because stored entries never change.
     private func readBeside(
         _ read: @escaping @Sendable (TerritoryStore) throws(StorageError) -> TerritoryInput?
     ) {
@@ -368,7 +368,7 @@ package actor TerritoryNode: TurnTaking {
 }
 
 extension Ticket {
-    /// First ticket of access entries. Tickets of submissions start at 1.
+    /// First ticket of audit log entries. Tickets of submissions start at 1.
     static let firstAccess: UInt64 = 1 << 63
     var isAccess: Bool { number >= Self.firstAccess }
 }

@@ -42,8 +42,8 @@ package final class TerritoryReseating: Sendable {
 
     private static let seedMark = "seat after "
 
-    /// Deletes the seeds of earlier seats. All keys of the present author follow from the last of them, also those that
-    /// were deleted since. The seed for the next seat stays.
+    /// Deletes the seeds of earlier seats. All keys of the present author are derived from the last of them, also those
+    /// that were deleted since. The seed for the next seat stays.
     package static func dropUsedSeeds(_ files: OpenedFiles) throws(StorageError) {
         let next = seedMark + "\(files.configuration.author)"
         for name in try files.keyring.names(withPrefix: seedMark) where name != next && !name.hasPrefix(next + " ") {
@@ -66,13 +66,13 @@ package final class TerritoryReseating: Sendable {
         } catch {
             throw .failed(file: files.directory.configuration, code: 0, message: "\(error)")
         }
-        // Only now: files that were copied stay marked as copied for as long as the node has the old author number.
+        // This comes last: copied files must stay marked as copied while the node has the old author number.
         try DirectoryMark(directory: files.directory).make(in: store)
         logger.notice("this node has a new seat as author \(answer.author), seat \(answer.seat): restarting")
         reopen()
     }
 
-    /// Takes over a renewed certificate, or the certificates of a new authority and the keys of later blocks.
+    /// Installs a renewed certificate, or the certificates of a new CA and the keys of later blocks.
     ///
     /// - Parameter copy: answer of `NextCertificates.successor(of:)` or `CertificateRenewal.carried(to:)`.
     /// - Returns: true if the node must restart to use the keys.
@@ -85,7 +85,7 @@ package final class TerritoryReseating: Sendable {
             if try held.following(chain).life.end > held.life.end { try certificate.follow(chain) }
             return false
         }
-        // Keys of an earlier replacement would displace the present ones.
+        // Keys of an earlier CA rotation would displace the present ones.
         _ = try held.following(chain)
         let nodes = copy.nodes.map { node in
             (author: node.author, node: KeyNode(depth: node.depth, place: node.place, key: node.key))

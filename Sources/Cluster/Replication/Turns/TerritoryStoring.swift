@@ -72,12 +72,12 @@ package struct TerritoryStoring: Sendable {
         let logs = [turn.appended, foreign(of: turn)] + (try formers(of: turn))
         // Foreign entries come first: a card that this turn has both received and registered must keep its own row.
         for entries in [logs[1], logs[0]] + logs.dropFirst(2) {
-            // Otherwise the index would note them as its last ones, and never get the missing rows. Until it is
-            // complete, the node appends no documents.
+            // An incomplete index would record these entries as its latest, and never get the missing rows. The node
+            // appends no documents until the index is complete.
             if index.lacks == 0 { try index.insert(entries) }
         }
         if index.lacks == 0, !logs[1].isEmpty {
-            // The downlink can bring a partner's entry from beyond the end of the copy, which has not grown by it.
+            // The downlink can deliver a partner's entry beyond the end of the local copy, without extending the copy.
             let copies = store.formers.filter { $0.kind != .continued }
             try index.insert([], upTo: copies.map { LogAddress(author: $0.author, index: $0.local) })
         }
@@ -103,7 +103,7 @@ package struct TerritoryStoring: Sendable {
     }
 
     /// Returns the entries of the territory's other logs that arrived in this turn, log by log. Those of another node
-    /// get their content and search terms. Those of a former seat stay closed until the downlink is complete.
+    /// get their content and search terms. Those of a former seat stay encrypted until the downlink is complete.
     private func formers(of turn: TerritoryTurn) throws(StorageError) -> [[AppendedEntry]] {
         try turn.formers.map { log throws(StorageError) in
             let entries = turn.taken.compactMap { item in
@@ -151,7 +151,7 @@ package struct TerritoryStoring: Sendable {
         return marks
     }
 
-    /// Stores granted keys. This must happen before the turn stores the entries that the keys open.
+    /// Stores granted keys. This must happen before the turn stores the entries that the keys decrypt.
     private func keepKeys(of turn: TerritoryTurn) throws(StorageError) {
         for case .entry(_, _, let keys) in turn.taken where !keys.isEmpty {
             try keyring.grant(keys.map { ($0.author.number, $0.leaf, $0.key) })

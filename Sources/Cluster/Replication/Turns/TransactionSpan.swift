@@ -8,13 +8,13 @@ import Roles
 struct TransactionSpan {
     /// Content of an entry, as far as the rule depends on it.
     enum Content {
-        /// Entries of a territory. Their line has enough others in flight.
+        /// Entries of a territory. Its connection has enough other batches in flight.
         case batch
         /// Entries of the centre for whose results no caller waits, such as audited reads.
         case unawaited
-        /// Acts of the centre, or a change of the group.
+        /// Administrative operations of the centre, or a change of the group.
         case awaited
-        /// The seating of a node. Its keys must be stored before anything sealed under them is prepared.
+        /// Assignment of a seat to a node. Its keys must be stored before any entry encrypted with them is prepared.
         case seating
     }
 
@@ -34,8 +34,8 @@ struct TransactionSpan {
     private(set) var last: LogIndex?
     private(set) var hasBatch = false
     private var bytes = 0
-    /// Last entry that may still join, once the transaction has an awaited one. Acts that were committed together share
-    /// the transaction, and later ones cannot prolong it.
+    /// Last entry that may still join, once the transaction has an awaited one. Operations that were committed together
+    /// share the transaction, and later ones cannot prolong it.
     private var limit: LogIndex?
 
     /// True if a caller waits for the commit, so that no entry is worth waiting for.

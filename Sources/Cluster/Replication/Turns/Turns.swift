@@ -1,5 +1,5 @@
-/// Actor that works in turns. A turn takes all waiting inputs. Between two turns the actor answers its callers, even if
-/// inputs never stop.
+/// Actor that runs an event loop. Each iteration (a *turn*) processes all waiting inputs. Between two turns the actor
+/// serves its callers, even if inputs never stop.
 package protocol TurnTaking: Actor {
     associatedtype Input: Sendable
 
