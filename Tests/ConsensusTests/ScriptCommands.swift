@@ -1,8 +1,8 @@
 import Consensus
 import Simulation
 
-/// The language of the scripts: one command a line, words apart by blanks. `quiet` before a command keeps its output
-/// back.
+/// The language of the scripts: one command per line, with words separated by spaces. `quiet` before a command
+/// suppresses its output.
 ///
 ///     voters 1,2,3            found a group          joiner 4        a node without membership
 ///     limits inflight=2 …     for nodes made later   tick 1 [n]      campaign 1
@@ -10,7 +10,7 @@ import Simulation
 ///     read 1                  transfer 1 [to]        compact 1 through        forbid 1 | allow 1    to lead
 ///     store [1 [n]]           report writes stored   deliver [1>2|>2|1>]     drop …     duplicate …
 ///     cut 1,2 | heal          no messages across     crash 1 [kept]  restart 1
-///     snapshot 1 for 2        hand a copy to a leader         snapshot-failed 1 for 2     unreachable 1 2
+///     snapshot 1 for 2        hand a snapshot to a leader     snapshot-failed 1 for 2     unreachable 1 2
 ///     stabilize               store and deliver until quiet
 ///     status [1]   progress 1   log 1   wire
 struct ScriptRunner {
@@ -119,7 +119,7 @@ struct ScriptRunner {
         }
     }
 
-    // MARK: - Showing
+    // MARK: - Output
 
     private mutating func status(_ only: ReplicaID?) {
         for id in only.map({ [$0] }) ?? world.ids {
@@ -139,7 +139,7 @@ struct ScriptRunner {
         world.say("\(id) base \(image.base.mark) \(Printed.entries(image.entries)) applied \(image.state.index)")
     }
 
-    // MARK: - Words
+    // MARK: - Parsing
 
     private static func id(_ word: String) -> ReplicaID { ReplicaID(UInt64(word)!) }
 

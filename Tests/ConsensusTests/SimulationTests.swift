@@ -44,7 +44,7 @@ struct SimulationTests {
         #expect(try SeedTable.holds(lines, in: "traces.txt"))
     }
 
-    /// Planted bugs of the simulated disk. `ops/test --full planted` tests those of the replica.
+    /// Injected bugs of the simulated disk. `ops/test --full planted` tests those of the replica.
     @Test func everyPlantedBugOfTheDiskIsCaughtByItsSeed() async throws {
         let seeds = Dictionary(uniqueKeysWithValues: try SeedTable.rows("planted.txt"))
         let proof = PlantedProof(bugs: ConsensusWorld.bugs, seeds: seeds, unfound: []) {

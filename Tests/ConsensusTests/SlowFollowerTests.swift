@@ -33,7 +33,7 @@ struct SlowFollowerTests {
         }
     }
 
-    /// Right after a check of the quorum, twice a second, no follower has answered yet.
+    /// Right after a quorum check, twice a second, no follower has answered yet.
     @Test func theLogIsKeptForAFollowerThatWasHeardBeforeTheLastCheckOfTheQuorum() throws {
         var bench = try Bench()
         bench.lead()
@@ -118,7 +118,7 @@ struct SlowFollowerTests {
         #expect(try role(bytesOf: 2, for: limits.messageTicks + 3 * limits.electionTicks) == .preCandidate)
     }
 
-    /// An answer in a new term needs that term on the disk first.
+    /// A response in a new term needs that term on the disk first.
     @Test func anAnswerToAHeartbeatWaitsForTheTermButNotForEntries() throws {
         var replica = try Replica(id: 1, limits: ReplicaLimits(), stored: .founding(voters: [1, 2, 3]))
         func answers(_ events: Replica.Event...) -> (heard: Int, token: WriteToken?) {
@@ -146,7 +146,7 @@ struct SlowFollowerTests {
         #expect(answers(heartbeat).heard == 1, "unstored entries do not delay the answer")
     }
 
-    /// The shell uses the pulse to answer heartbeats while the replica waits for the disk.
+    /// The host uses `Pulse` to answer heartbeats while the replica waits for the disk.
     @Test func aPulseAnswersOnlyTheLeaderThatTheReplicaFollows() throws {
         func heartbeat(from leader: ReplicaID = 2, in term: Term = 3, told: LogIndex = 0) -> RaftMessage {
             RaftMessage(

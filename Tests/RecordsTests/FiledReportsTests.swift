@@ -2,7 +2,7 @@ import Basics
 import Records
 import Testing
 
-/// Checks rule V906: the figures of a filed period change only with a note.
+/// Checks rule V906: the statistics of a filed period change only with a note.
 struct FiledReportsTests {
     private static func placed(_ value: Int64, note: String = "", period: String = "2026-03") -> FiledReport {
         FiledReport(

@@ -2,7 +2,7 @@ import Basics
 @testable import Records
 import TestSupport
 
-/// Returns true for fields 4 and 5. Fields 1…3 are no sets.
+/// Returns true for fields 4 and 5. Fields 1…3 are not sets.
 func isSet(_ field: FieldNumber) -> Bool { field >= 4 }
 
 /// A random history of one record with several authors. Each author sees some entries of the others and corrects what

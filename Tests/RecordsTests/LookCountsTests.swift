@@ -6,7 +6,7 @@ struct LookCountsTests {
     private let officer = JournalName("officer:aliya")
     private let today = Day(year: 2026, month: 3, day: 31)
 
-    /// Counts looks on the days before today, the latest first, and then today's.
+    /// Counts audited reads on the days before today, the latest first, and then today's.
     private func counts(today looks: Int, before: [Int]) -> LookCounts {
         var counts = LookCounts()
         for (place, number) in before.enumerated() where number > 0 {
@@ -20,7 +20,7 @@ struct LookCountsTests {
         (50, [], false), (51, [], true), (51, [10, 10, 10], true), (51, [11, 11, 11], false),
         // The median of 2, 20 and 20 is 20, so one quiet day does not change what is usual.
         (100, [20, 2, 20], false), (101, [20, 2, 20], true),
-        // Days without looks do not count, because the officer was away.
+        // Days without audited reads do not count, because the officer was away.
         (100, [0, 0, 0, 0, 20], false),
     ])
     func aDayIsUnusualAboveFiftyLooksAndFiveTimesTheMedian(looks: Int, before: [Int], isUnusual: Bool) {

@@ -3,7 +3,7 @@ import Basics
 import TestSupport
 
 /// A slow and simple model of merging (design, "Merge"). It keeps everything that was ever written or replaced, and
-/// derives the current values for each question.
+/// derives the current values for each query.
 struct PlainModel {
     struct Written: Hashable {
         var dot: Dot
@@ -36,7 +36,7 @@ struct PlainModel {
         return current
     }
 
-    /// Returns the shown value of a field that is no set: that with the latest stamp. Suspect stamps count only if
+    /// Returns the shown value of a field that is not a set: that with the latest stamp. Suspect stamps count only if
     /// there are no others.
     func shown(of field: FieldNumber) -> Value? {
         let current = values(of: field)

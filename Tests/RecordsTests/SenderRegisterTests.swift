@@ -76,7 +76,7 @@ import Testing
         #expect(successions.regions(of: "KZ-62") == ["KZ-39", "KZ-10"])
         #expect(successions.regions(of: "KZ-10") == [])
         #expect(successions.successor(of: "KZ-39") == "KZ-10")
-        // Acts that form a circle have no successor, and do not stop the node.
+        // Successions that form a cycle yield no successor, and do not stop the node.
         #expect(Self.successions([("A", "B"), ("B", "A")]).regions(of: "C") == [])
     }
 

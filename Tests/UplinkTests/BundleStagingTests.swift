@@ -70,7 +70,7 @@ struct BundleStagingTests {
         for range in ranges {
             let new = piece(range.lowerBound, range.upperBound)
             if staging.admission(of: new) == .staged { staging.add(new) }
-            // The line can deliver some entries in between.
+            // The link can deliver some entries in between.
             if dice.below(5) == 0, frontier < end {
                 frontier += 1
                 taken.append(frontier)

@@ -3,7 +3,7 @@ import Testing
 import Uplink
 import Vault
 
-/// Limits for data on a line, by bytes and by time of day.
+/// Limits for data on a link, by bytes and by time of day.
 @Suite struct CapTests {
     private func frontier(_ index: UInt64, _ digest: Digest) -> Frontier {
         Frontier(author: 5, index: index, digest: digest)
@@ -12,7 +12,7 @@ import Vault
     /// Returns the bytes that a sender with a large backlog sends in each second under the cap. Each batch is
     /// acknowledged at once.
     ///
-    /// - Parameter others: bytes that the socket sends in each second beside the batches.
+    /// - Parameter others: bytes that the socket sends in each second in addition to the batches.
     private func seconds(_ count: Int, cap: LineCap, begin: UInt64 = 1_772_521_200_000, others: Int = 0) -> [Int] {
         let genesis = LogChain.genesis(cluster: [1], author: 5)
         let entry = [UInt8](repeating: 7, count: 1_000)

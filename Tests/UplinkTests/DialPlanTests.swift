@@ -100,7 +100,7 @@ struct DialPlanTests {
         #expect(dialler.calls.map(\.isHurried) == [all.count > 1])
     }
 
-    /// Such a line passes small packets only, or its leader has an older program and a disk that hangs.
+    /// Such a link carries small packets only, or its leader has an older version and a disk that hangs.
     @Test func routesThatConnectAndDeliverNothingTakeTurns() {
         var dialler = Dialler()
         var used: [DialPlan.Route?] = []

@@ -1,7 +1,7 @@
 import Uplink
 import Vault
 
-/// Both ends of a link, with a log, an archive and a line between them. Each call of `step` processes one message or
+/// Both ends of a link, with a log, an archive and a wire between them. Each call of `step` processes one message or
 /// read.
 struct Link {
     static let cluster = [UInt8](repeating: 7, count: 16)
@@ -19,9 +19,9 @@ struct Link {
     var successor: (author: UInt32, isInUse: Bool)?
     /// Reason why the author is closed.
     var closed: String?
-    /// The author's passes as the centre stores them.
+    /// The author's session tokens as the centre stores them.
     var passes: PassRecord?
-    /// Latest pass that the territory has stored.
+    /// Latest session token that the territory has stored.
     var pass: [UInt8] = []
     var downlinkItems: [[UInt8]] = []
     var downlinkTaken: UInt64 = 0
@@ -89,7 +89,7 @@ struct Link {
         }
     }
 
-    // MARK: The line
+    // MARK: The link
 
     mutating func connect() {
         isUp = true
@@ -100,7 +100,7 @@ struct Link {
         perform(sender.connected(hello, now: now))
     }
 
-    /// Breaks the line and loses all messages in flight. Proposals remain.
+    /// Breaks the link and loses all messages in flight. Proposals remain.
     mutating func cut() {
         guard isUp else { return }
         isUp = false

@@ -11,7 +11,7 @@ import Vault
         original.cut()
         original.connect()
         original.settle()
-        // The copy has an old pass. The original has received and used a newer one since.
+        // The copy has an old session token. The original has received and used a newer one since.
         copy.cut()
         copy.passes = original.passes
         copy.archive = original.archive
@@ -94,7 +94,7 @@ import Vault
         #expect(link.isWhole)
     }
 
-    /// Otherwise the centre would take the node for a copy if the line breaks before the welcome arrives.
+    /// Otherwise the centre would mistake the node for a clone if the link breaks before the welcome arrives.
     @Test func aMessageThatCanPrecedeTheWelcomeUsesNoPass() {
         let report = ReceivedNumbers(author: Link.author, through: 0, items: [], isLast: true)
         for early in [UplinkMessage.question(number: 1, bytes: [1]), .told(report)] {

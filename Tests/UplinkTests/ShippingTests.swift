@@ -56,7 +56,7 @@ import Vault
         #expect(link.sender.acknowledged.index == 10)
     }
 
-    /// The line breaks once after each possible number of steps, and then connects again.
+    /// The link breaks once after each possible number of steps, and then connects again.
     @Test(arguments: 0..<60) func aBreakAtAnyStepLosesNothingAndSendsNothingAcknowledgedAgain(steps: Int) {
         var link = Link(entries: 60, bytes: 8_000)
         link.downlinkItems = (0..<5).map { Link.entry($0) }

@@ -1,4 +1,4 @@
-/// Votes of one election. Each voter counts once, even if its answer arrives twice (pitfall R4).
+/// Votes of one election. Each voter counts once, even if its answer arrives twice.
 struct Ballot: Hashable, Sendable {
     private(set) var granted: [ReplicaID] = []
     private(set) var refused: [ReplicaID] = []

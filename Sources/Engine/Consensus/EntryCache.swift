@@ -1,9 +1,10 @@
 /// Newest entries of the log in memory, without gaps. The cache has all entries that are not yet stored and applied. It
 /// keeps older ones, within a limit, for followers that are slightly behind.
 ///
-/// The shell keeps the replica's previous value until a turn is stored, so each turn changes a log that has a copy. The
-/// entries are therefore in blocks: a turn copies only the list of blocks and the changed blocks, not every entry. The
-/// boundaries of blocks depend only on indices, so logs with equal entries are equal values.
+/// The host keeps the replica's previous value until an event-loop iteration is durable, so each iteration triggers
+/// copy-on-write. The entries are therefore in blocks: an iteration copies only the list of blocks and the changed
+/// blocks, not every entry. The boundaries of blocks depend only on indices, so logs with equal entries are equal
+/// values.
 struct EntryCache: Hashable, Sendable {
     /// Blocks of consecutive entries, none empty. Entries whose index has the same quotient by `blockSize` share a
     /// block.

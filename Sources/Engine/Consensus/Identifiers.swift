@@ -54,7 +54,7 @@ package struct LogIndex: Hashable, Strideable, Sendable, ExpressibleByIntegerLit
 
     package static func < (left: Self, right: Self) -> Bool { left.number < right.number }
 
-    /// `Strideable` would compare by the distance, which ends the process for numbers from a damaged file.
+    /// `Strideable` would compare by the distance, which traps on numbers from a damaged file.
     package static func == (left: Self, right: Self) -> Bool { left.number == right.number }
 
     package func distance(to other: LogIndex) -> Int { Int(other.number) - Int(number) }

@@ -29,8 +29,8 @@ struct Leadership: Hashable, Sendable {
     func match(of id: ReplicaID) -> LogIndex { place(of: id).map { followers[$0].match } ?? 0 }
 }
 
-/// Reads that wait for a proof of the lead (thesis §6.4). One round is in progress at a time, and later reads wait for
-/// the next. So a read under load needs no message of its own.
+/// Reads that wait for a quorum to confirm leadership (ReadIndex, thesis §6.4). One round is in progress at a time, and
+/// later reads wait for the next. So a read under load needs no message of its own.
 struct ReadRounds: Hashable, Sendable {
     /// Number of the current or last round. It only rises within a term.
     private(set) var round: UInt64 = 0

@@ -6,7 +6,7 @@ package enum MembershipStep: Hashable, Sendable {
     case promote(ReplicaID)
     /// Makes a voter a learner.
     case demote(ReplicaID)
-    /// Removes a member for good.
+    /// Removes a member permanently.
     case remove(ReplicaID)
 }
 

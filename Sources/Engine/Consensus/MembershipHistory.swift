@@ -1,5 +1,5 @@
 /// Memberships in the log. The newest is in force as soon as it is in the log. If its entry is removed, the previous
-/// one is in force again (thesis §4.1; pitfall R2).
+/// one is in force again (thesis §4.1).
 struct MembershipHistory: Hashable, Sendable {
     /// Memberships with ascending indices. The first is the one at the log's base.
     private var places: [StoredState.MembershipAt]

@@ -5,8 +5,8 @@ package struct Progress: Hashable, Sendable {
     /// - `probe`: the last common entry is unknown. One message at a time is sent, none while `waiting`. An
     ///   acknowledgement → `replicate`.
     /// - `replicate`: messages are streamed within the window. A refusal or a lost connection → `probe`.
-    /// - `snapshot`: the log no longer has the next entry. `upTo` is nil until a copy is ready. The acknowledgement of
-    ///   the copy → `replicate`, its failure → `probe`.
+    /// - `snapshot`: the log no longer has the next entry. `upTo` is nil until a snapshot is ready. The acknowledgement
+    ///   of the snapshot → `replicate`, its failure → `probe`.
     package enum Mode: Hashable, Sendable {
         case probe(waiting: Bool)
         case replicate
@@ -19,11 +19,11 @@ package struct Progress: Hashable, Sendable {
     /// Index of the next entry to send.
     package private(set) var next: LogIndex
     package private(set) var mode: Mode
-    /// True if the member has answered since the last check of the quorum (thesis §6.2).
+    /// True if the member has answered since the last quorum check (thesis §6.2).
     var active = false
-    /// True if bytes of the member have arrived since the last check of the quorum.
+    /// True if bytes from the member have arrived since the last quorum check.
     var isReachable = false
-    /// Checks of the quorum since the member last answered.
+    /// Number of quorum checks since the member last responded.
     private var checksWithoutAnswer = 0
     /// Value of `countsForQuorum` at the last check. It starts as true, because no member has answered a new leader
     /// yet.
@@ -36,11 +36,11 @@ package struct Progress: Hashable, Sendable {
     var needsEmptyAppend = false
     /// Answered heartbeats since the last append or acknowledgement.
     private var silentHeartbeats = 0
-    /// True if the next probe repeats one without an answer. It then contains no entries, because those of the first
-    /// may have arrived and wait for a slow disk.
+    /// True if the next probe repeats an unanswered one. It then contains no entries, because those of the first may
+    /// have arrived and wait for a slow disk.
     private(set) var repeatsProbe = false
     private var window = FlightWindow()
-    /// Maximum number of messages in flight after a refusal; nil if only the general limits apply. Where the line
+    /// Maximum number of messages in flight after a refusal; nil if only the general limits apply. If the network
     /// reorders messages, earlier ones can be refused one by one. With a full window after each refusal, every refusal
     /// would cause a window of messages and more refusals.
     private var burst: Int?
@@ -54,12 +54,13 @@ package struct Progress: Hashable, Sendable {
         self.mode = .probe(waiting: false)
     }
 
-    /// True if the leader keeps the log for this member. The previous period counts as well, because right after a
-    /// check no member has answered yet.
+    /// True if the leader keeps the log for this member. The previous check-quorum interval counts as well, because
+    /// right after a check no member has answered yet.
     var isHeard: Bool { active || wasCounted }
 
-    /// True if the member has answered Raft within the last three seconds. An open connection proves less: the threads
-    /// that keep it need no disk. A member that has acknowledged nothing to this leader has one period to answer.
+    /// True if the member has answered Raft within the last three seconds. An open connection proves less: it stays
+    /// open even if the member's disk hangs. A member that has acknowledged nothing to this leader has one check-quorum
+    /// interval to answer.
     package var isAnswering: Bool { active || checksWithoutAnswer < (match > 0 ? 6 : 1) }
 
     /// True if the leader still reaches this member (rules 5 and 9 of elections).
@@ -67,7 +68,7 @@ package struct Progress: Hashable, Sendable {
         active || isReachable && checksWithoutAnswer * limits.electionTicks < limits.messageTicks
     }
 
-    /// Starts a new period after a check of the quorum.
+    /// Starts a new check-quorum interval.
     mutating func beginPeriod(_ limits: ReplicaLimits) {
         wasCounted = countsForQuorum(limits)
         checksWithoutAnswer = active ? 0 : checksWithoutAnswer + 1
@@ -80,7 +81,7 @@ package struct Progress: Hashable, Sendable {
         mode == .replicate && loading == nil && window.hasRoom(limits, burst: burst)
     }
 
-    /// Returns the room for entries in the next message.
+    /// Returns the maximum cost of the entries in the next message.
     func room(_ limits: ReplicaLimits) -> Int {
         min(limits.messageCost, reducedCost ?? .max, max(1, limits.costInFlight - window.cost))
     }
@@ -117,7 +118,7 @@ package struct Progress: Hashable, Sendable {
     mutating func refused(at index: LogIndex, agreement: LogIndex) -> Bool {
         switch mode {
         case .replicate:
-            // A refusal at `match` itself comes from a restarted follower that requests proof of its log.
+            // A refusal at `match` itself comes from a restarted follower that requests an append to verify its log.
             guard index >= match else { return false }
             probe()
             burst = 1
@@ -131,7 +132,7 @@ package struct Progress: Hashable, Sendable {
         return true
     }
 
-    /// Handles the answer to a heartbeat, which can overtake an acknowledgement. After two answers without an
+    /// Handles the response to a heartbeat, which can overtake an acknowledgement. After two responses without an
     /// acknowledgement, a message is lost or the disk is slow. A probe is then repeated, and a stream is followed by an
     /// empty append, to which the follower answers with what it lacks. Neither contains entries.
     mutating func heardHeartbeat(last: LogIndex) {

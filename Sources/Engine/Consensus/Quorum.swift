@@ -17,7 +17,7 @@ package enum Quorum {
         reached(membership) { says($0) ? 1 : 0 } == 1
     }
 
-    /// Returns the result of a vote. It is lost if the voters without an answer can no longer give a quorum.
+    /// Returns the result of a vote. It is lost if the voters that have not responded can no longer complete a quorum.
     package static func outcome(
         _ membership: Membership, granted: (ReplicaID) -> Bool, refused: (ReplicaID) -> Bool
     ) -> Outcome {
@@ -25,7 +25,7 @@ package enum Quorum {
         return holds(membership) { !refused($0) } ? .pending : .lost
     }
 
-    /// In descending order, the value at the place of the majority is one that a majority has reached.
+    /// Returns the highest value that a majority has reached: the k-th largest, where k is the size of a majority.
     private static func reached(among voters: [ReplicaID], by value: (ReplicaID) -> UInt64) -> UInt64 {
         guard !voters.isEmpty else { return 0 }
         if voters.count == 1 { return value(voters[0]) }

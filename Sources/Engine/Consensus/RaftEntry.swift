@@ -1,4 +1,4 @@
-/// Entry of the Raft log. The content of a proposal is unknown here.
+/// Entry of the Raft log. The content of a proposal is opaque to this module.
 package struct RaftEntry: Hashable, Sendable {
     package enum Payload: Hashable, Sendable {
         /// First entry of each term. With its commit, the leader commits the entries of earlier terms (thesis §6.4,

@@ -29,8 +29,8 @@ struct RaftLog: Hashable, Sendable {
     func holds(_ mark: LogPosition) -> Bool { term(at: mark.index) == mark.term }
 
     /// Returns the last entry up to `index` whose term is at most `term`. A log that has `term` at `index` can agree
-    /// with this log at most up to there. The search skips whole terms, so it needs one message a term and not one an
-    /// entry (thesis §3.5, at the end). Before the base the term is unknown and given as zero.
+    /// with this log at most up to there. The search skips whole terms, so it needs one message per term, not per entry
+    /// (thesis §3.5, at the end). Before the base the term is unknown and given as zero.
     func furthestAgreement(index: LogIndex, term: Term) -> LogPosition {
         var place = min(index, last)
         for run in runs.reversed() where run.index <= place {

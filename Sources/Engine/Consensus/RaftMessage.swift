@@ -1,5 +1,5 @@
-/// Message between two replicas. The shell has compared `from` with the connection's certificate, and both clusters.
-/// The replica checks everything else.
+/// Message between two replicas. The host has checked `from` against the connection's certificate, and that both ends
+/// belong to one cluster. The replica checks everything else.
 package struct RaftMessage: Hashable, Sendable {
     package var from: ReplicaID
     package var to: ReplicaID
@@ -20,7 +20,7 @@ package struct RaftMessage: Hashable, Sendable {
         /// Answer to `askPreVote`. The message's term is the requested one if `granted`, otherwise the sender's own.
         case preVote(granted: Bool)
         /// Request for a vote in the sender's term (thesis §3.4). With `transfer`, the leader itself has caused the
-        /// election (thesis §3.10), so voters do not refuse because they hear the leader.
+        /// election (thesis §3.10), so voters can grant it even while the leader is active.
         case askVote(last: LogPosition, transfer: Bool)
         case vote(granted: Bool)
         case append(Append)
@@ -33,7 +33,7 @@ package struct RaftMessage: Hashable, Sendable {
         case heartbeatHeard(round: UInt64)
         /// Tells an old leader that a higher term exists. The leader then steps down.
         case staleTerm
-        /// Head of a snapshot. Its data travel separately. The shell delivers this message when they are complete and
+        /// Head of a snapshot. Its data travel separately. The host delivers this message when they are complete and
         /// verified.
         case snapshot(SnapshotHead)
         /// Request to become a candidate at once (thesis §3.10).
@@ -44,7 +44,7 @@ package struct RaftMessage: Hashable, Sendable {
     package struct Append: Hashable, Sendable {
         package var previous: LogPosition
         package var entries: [RaftEntry]
-        /// The leader's commit index. The follower commits no further than this message proves (R7).
+        /// The leader's commit index. The follower commits no further than the last entry that this message matches.
         package var commit: LogIndex
         /// Last index that the receiver has acknowledged to this leader. If its log ends before, it has lost data.
         package var told: LogIndex
@@ -61,7 +61,8 @@ package struct RaftMessage: Hashable, Sendable {
         /// The leader's commit index, limited to entries that the receiver has acknowledged.
         package var commit: LogIndex
         package var told: LogIndex
-        /// The leader's round of reads (thesis §6.4). It only rises within a term, so a late answer proves nothing new.
+        /// The leader's round of reads (thesis §6.4). It only rises within a term, so a late response proves nothing
+        /// new.
         package var round: UInt64
 
         package init(commit: LogIndex, told: LogIndex, round: UInt64) {

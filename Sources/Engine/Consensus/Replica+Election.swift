@@ -4,20 +4,20 @@
 ///    quorum grants them. So a member that was cut off does not return with a higher term.
 /// 2. A sole voter asks no other member.
 /// 3. A candidate votes for itself and requests the votes of others, both only after its term and vote are stored.
-/// 4. A voter gives one vote a term, to a candidate whose log is at least as up to date as its own. The vote is stored
-///    before it is sent.
+/// 4. A voter gives one vote per term, to a candidate whose log is at least as up to date as its own. The vote is
+///    stored before it is sent.
 /// 5. A leader that has not heard from a quorum for one election timeout steps down.
 /// 6. A member that the newest membership removes as a voter can still become a candidate while that membership is
 ///    uncommitted and the committed one has it as a voter. It may be the only member with the entry that ends the joint
 ///    phase (§4.2.2).
 /// 7. A replica without a membership (an empty disk) neither votes nor becomes a candidate.
 /// 8. If a follower loses its last connection to the leader, the minimum election timeout counts as expired. A process
-///    that ends closes its connections at once, and only a failed machine is detected by silence. The random rest of
-///    the timeout still separates candidates. Any message of the leader restarts the timeout, and voters with a
+///    that ends closes its connections at once, and only a failed machine is detected by silence. The random remainder
+///    of the timeout still separates candidates. Any message from the leader restarts the timeout, and voters with a
 ///    connection to the leader refuse the pre-vote.
-/// 9. On a slow line, heartbeats and their answers wait behind a long append. So bytes of a member count in rule 5, and
-///    bytes of the leader restart the timeout, but only for `ReplicaLimits.messageTicks` after its last message. They
-///    never count for a vote, a commit or a read.
+/// 9. On a slow link, heartbeats and their responses wait behind a long append. So bytes received from a member count
+///    in rule 5, and bytes from the leader restart the timeout, but only for `ReplicaLimits.messageTicks` after its
+///    last message. They never count for a vote, a commit or a read.
 extension Replica {
     mutating func tick() {
         if leading != nil {
@@ -118,7 +118,7 @@ extension Replica {
     // MARK: - Pre-vote
 
     mutating func answerPreVote(to message: RaftMessage, last: LogPosition) {
-        // A leader that asks for votes leads no more, although bytes of its last long message may still arrive.
+        // A leader that asks for votes has stepped down, although bytes of its last long message may still arrive.
         if message.from == leader, message.term >= term, ticksOfLongMessage > 0 {
             ticksOfLongMessage = limits.messageTicks
             lostLine(to: message.from)
@@ -179,8 +179,8 @@ extension Replica {
         }
     }
 
-    /// Starts the lead with an entry of its own term. Its commit also commits the entries of earlier terms (§3.6.2,
-    /// §6.4).
+    /// Becomes the leader and appends a no-op in the new term. Its commit also commits the entries of earlier terms
+    /// (§3.6.2, §6.4).
     private mutating func lead() {
         role = .leader
         leader = id

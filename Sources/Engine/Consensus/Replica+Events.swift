@@ -1,9 +1,9 @@
 extension Replica {
-    /// Event for a replica. `context` is the caller's number for a request and returns with the answer.
+    /// Event for a replica. `context` is the caller's number for a request and returns with the response.
     package enum Event: Hashable, Sendable {
         /// A tick of time has passed.
         case tick
-        /// The drawn election timeout. Answers `Effect.drawElectionTicks`.
+        /// The randomised election timeout. Answers `Effect.drawElectionTicks`.
         case electionTicks(Int)
         case received(RaftMessage)
         /// This write and all earlier ones are durable.
@@ -12,21 +12,21 @@ extension Replica {
         case propose(context: UInt64, payloads: [[UInt8]])
         /// Change the members of the group, all steps as one change. `proposed` or `refused` answers.
         case change(context: UInt64, steps: [MembershipStep])
-        /// Transfer the lead, by default to the voter with the longest log. `refused` answers a refusal; `became` shows
-        /// a success.
+        /// Transfer leadership, by default to the voter with the longest log. `refused` answers a refusal; `became`
+        /// shows a success.
         case transfer(context: UInt64, to: ReplicaID?)
         /// A linearizable read (§6.4). `readReady` or `refused` answers.
         case read(context: UInt64)
         /// Consecutive entries from the requested index on. There is at least one, unless the log no longer has them.
         /// Answers `Effect.load`.
         case loaded(to: ReplicaID, entries: [RaftEntry])
-        /// A copy of the store is ready for a follower, as of an applied index. Answers `Effect.snapshotNeeded`.
+        /// A snapshot is ready for a follower, as of an applied index. Answers `Effect.snapshotNeeded`.
         case snapshotReady(to: ReplicaID, SnapshotHead)
-        /// The copy could not be made or sent.
+        /// The snapshot could not be made or sent.
         case snapshotFailed(to: ReplicaID)
         /// The connection to this member is lost, and messages in flight may be lost, too.
         case unreachable(ReplicaID)
-        /// Bytes of this member arrive. At a follower, they must be a part of a message that is still incomplete.
+        /// Bytes are arriving from this member. At a follower, they must belong to a partly received message.
         case reachable(ReplicaID)
         /// Remove the log up to this index. Entries up to there must be released by `apply` and applied.
         case compact(through: LogIndex)
@@ -37,13 +37,13 @@ extension Replica {
         case mayLead(Bool)
     }
 
-    /// Work for the shell. The effects of one `step` have these rules, in this order:
+    /// Work for the host. The effects of one `step` have these rules, in this order:
     ///
-    /// 1. Every `send` can leave at once, even before the writes: appends and heartbeats of a leader depend on no
+    /// 1. Every `send` can go out at once, even before the writes: appends and heartbeats of a leader depend on no
     ///    write. A message that depends on one (a vote, an acknowledgement, a request for a vote) becomes an effect
-    ///    only after `Event.stored` has reported that write. So the shell holds no message back.
+    ///    only after `Event.stored` has reported that write. So the host holds no message back.
     /// 2. Each `persist` is stored in order, and one transaction can hold several. When it is durable, `Event.stored`
-    ///    reports the last token. If it cannot be stored, the process ends without another attempt.
+    ///    reports the last token. If it cannot be stored, the process exits without a retry.
     /// 3. Each `apply` is executed in order, after the writes before it, in one transaction with the applied index.
     ///    That transaction needs no sync.
     /// 4. The other effects have no order.
@@ -57,7 +57,7 @@ extension Replica {
         case refused(context: UInt64, Refusal)
         /// The read can be answered from a state that has applied at least `index`.
         case readReady(context: UInt64, index: LogIndex)
-        /// Draw a number from the range, with equal probability. `Event.electionTicks` returns it.
+        /// Pick a uniformly random number from the range. `Event.electionTicks` returns it.
         case drawElectionTicks(ClosedRange<Int>)
         /// Read entries that memory no longer holds, for a follower. `Event.loaded` returns them.
         case load(Load)
@@ -70,15 +70,15 @@ extension Replica {
         case membership(Membership)
         /// A message was refused and changed nothing. Count it, and log it at most once a minute for each member.
         case dropped(from: ReplicaID, MessageFault)
-        /// The node's own data are damaged, and the replica has stopped for good. Replace the member.
+        /// The node's own data are damaged, and the replica has stopped permanently. Replace the member.
         case damaged(Damage)
     }
 
-    /// Entries to apply, `first` through `last`. Each is released once in a run.
+    /// Entries to apply, `first` through `last`. Each is released once per process run.
     package struct CommittedRange: Hashable, Sendable {
         package var first: LogIndex
         package var last: LogIndex
-        /// The entries, if memory still holds all of them. Otherwise empty, and the shell reads its log.
+        /// The entries, if memory still holds all of them. Otherwise empty, and the host reads its log.
         package var entries: [RaftEntry]
 
         package init(first: LogIndex, last: LogIndex, entries: [RaftEntry]) {
@@ -99,7 +99,7 @@ extension Replica {
     package enum Refusal: Hashable, Sendable {
         /// Send the request to this leader, if one is known.
         case notLeader(leader: ReplicaID?)
-        /// The lead is being transferred. Try again soon.
+        /// Leadership is being transferred. Try again soon.
         case transferring(to: ReplicaID)
         /// Too many bytes are uncommitted. Try again after a commit.
         case busy
@@ -159,8 +159,8 @@ extension Replica {
 /// Atomic write to the Raft log. Its parts are executed in the order of the fields.
 package struct LogWrite: Hashable, Sendable {
     package var token: WriteToken
-    /// Replace the whole log by the staged snapshot, whose `mark` becomes the base. The shell does that with a plan
-    /// that survives a crash.
+    /// Replace the whole log by the staged snapshot, whose `mark` becomes the base. The host does that with a plan that
+    /// survives a crash.
     package var install: SnapshotHead?
     /// Remove all entries from this index on.
     package var truncateFrom: LogIndex?

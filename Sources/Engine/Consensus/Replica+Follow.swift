@@ -2,12 +2,12 @@
 ///
 /// 1. Entries are accepted only if the log has the entry before them, with the same index and term.
 /// 2. Equal entries remain. The first that differs is removed with all after it. A committed entry is never removed.
-/// 3. The commit index follows the leader's, but not beyond the entries that this message proves to be the leader's
-///    (pitfall R7).
-/// 4. The acknowledgement names the last entry that this message proves, and leaves after that entry is stored.
-/// 5. A heartbeat commits only entries that an append of this term, in this run, has proven. A disk that was restored
-///    to an earlier state may have other entries at acknowledged places. A follower that cannot commit as far as the
-///    heartbeat says requests the proof.
+/// 3. The commit index follows the leader's, but not beyond the entries that this message matches with the leader's
+///    log.
+/// 4. The acknowledgement names the last entry that this message matches, and is sent after that entry is stored.
+/// 5. A heartbeat commits only entries that an append of this term, received since the process started, has matched. A
+///    disk that was restored to an earlier state may have other entries at acknowledged indices. A follower that cannot
+///    commit as far as the heartbeat says requests such an append.
 /// 6. A follower that lacks an entry that it acknowledged to this leader has lost data, and reports that.
 extension Replica {
     mutating func receive(_ append: RaftMessage.Append, from message: RaftMessage) {

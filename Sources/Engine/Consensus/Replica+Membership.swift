@@ -1,7 +1,8 @@
 /// Changes of the membership (§4):
 ///
-/// 1. Only an established leader starts a change, and only one runs at a time. Otherwise two leaders could each start a
-///    change that is safe for its own voters, and both together would be unsafe (the correction of 2015 to §4.1).
+/// 1. Only a leader that has committed an entry of its own term starts a change, and only one runs at a time. Otherwise
+///    two leaders could each start a change that is safe for its own voters, and both together would be unsafe (the
+///    correction of 2015 to §4.1).
 /// 2. A change of voters goes through a joint phase (§4.3), which is in force as soon as its entry is in the log.
 /// 3. A learner is promoted only after it has the newest membership, because a voter without a membership gives no
 ///    vote.

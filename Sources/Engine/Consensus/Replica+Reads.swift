@@ -3,7 +3,7 @@
 /// 1. A leader that has not committed an entry of its own term does not know the commit index. Its reads wait until it
 ///    has.
 /// 2. A read notes the commit index. Then a quorum must answer a heartbeat that was sent after the read arrived, which
-///    proves the lead. Rounds are numbered, so an older answer proves nothing (pitfall R9: old answers reach a leader
+///    confirms leadership. Rounds are numbered, so an older response proves nothing (old responses can reach a leader
 ///    after a pause).
 /// 3. The read can be answered once the state has applied that index.
 extension Replica {
@@ -20,7 +20,7 @@ extension Replica {
     /// Starts the next round if reads wait. The round of a sole voter ends at once.
     mutating func beginReads() {
         guard isEstablished else { return }
-        // The others can have left the group during the open round. Then no answer comes that would end it.
+        // All other members may have been removed during the open round. No response would then complete it.
         finishReads()
         while leading?.reads.begin(at: commit) == true {
             sendHeartbeats()

@@ -2,10 +2,10 @@
 ///
 /// 1. A message for another replica, or with an impossible term, changes nothing.
 /// 2. Pre-votes belong to no term and change none.
-/// 3. A request for a vote is ignored while a leader is active, unless that leader transfers its lead. So a member that
-///    was cut off or removed cannot depose the leader (§4.2.3).
-/// 4. A message of a higher term makes the replica a follower in that term. The leader of a lower term is told of the
-///    higher one. Other messages of lower terms are dropped.
+/// 3. A request for a vote is ignored while a leader is active, unless that leader transfers leadership. So a member
+///    that was cut off or removed cannot depose the leader (§4.2.3).
+/// 4. A message of a higher term makes the replica a follower in that term. The leader of a lower term is notified of
+///    the higher one. Other messages of lower terms are dropped.
 extension Replica {
     mutating func receive(_ message: RaftMessage) {
         guard message.to == id, message.from != id else {

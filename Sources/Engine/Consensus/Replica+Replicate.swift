@@ -6,8 +6,8 @@
 ///    it, never by counting (figure 3.7 of the thesis, figure 8 of the paper).
 /// 3. A follower is probed until a common entry is found. Then entries are streamed to it within a window of messages
 ///    and bytes.
-/// 4. A new commit index needs no message of its own. The next append carries it, or else the next heartbeat. A
-///    follower has nothing to answer at a commit, and a message would cost both ends a turn.
+/// 4. A new commit index needs no message of its own. The next append carries it, or else the next heartbeat. No client
+///    waits for the commit at a follower, and a message would cost both ends an event-loop iteration.
 /// 5. Entries that memory no longer holds are read from the store. A snapshot replaces entries that the log no longer
 ///    holds.
 extension Replica {
@@ -39,7 +39,7 @@ extension Replica {
 
     // MARK: - Commit
 
-    /// Rule 2. Also continues a joint phase, or ends the lead of a removed leader, when its entry is committed.
+    /// Rule 2. Also continues a joint phase, or makes a removed leader step down, when its entry is committed.
     mutating func advanceCommit() {
         guard let leading else { return }
         let reached = LogIndex(
@@ -61,7 +61,7 @@ extension Replica {
         return commit >= leading.firstOfTerm
     }
 
-    // MARK: - Answers
+    // MARK: - Responses
 
     mutating func appended(_ message: RaftMessage, match: LogIndex) {
         guard let place = leading?.place(of: message.from) else { return }
@@ -212,8 +212,8 @@ extension Replica {
         send(.snapshot(head), to: peer)
     }
 
-    /// Ends the snapshot mode after a failed copy. The next answered heartbeat starts a probe, so a copy that fails at
-    /// once causes no busy loop.
+    /// Ends the snapshot mode after a failed transfer. The next answered heartbeat starts a probe, so a transfer that
+    /// fails at once causes no busy loop.
     mutating func snapshotFailed(to peer: ReplicaID) {
         guard let place = leading?.place(of: peer), case .snapshot = leading?.followers[place].mode else { return }
         leading?.followers[place].probe(waiting: true)

@@ -1,4 +1,4 @@
-/// Queries by the shell. They change nothing.
+/// Queries by the host. They change nothing.
 extension Replica {
     package var commitIndex: LogIndex { commit }
 
@@ -20,8 +20,7 @@ extension Replica {
     /// Vote in the current term.
     package var currentVote: ReplicaID? { vote }
 
-    /// Returns the head for a copy of the store at this applied index. Nil if the log does not know the term of the
-    /// index.
+    /// Returns the head for a snapshot at this applied index. Nil if the log does not know the term of the index.
     package func snapshotHead(at index: LogIndex) -> SnapshotHead? {
         guard index <= commit, let mark = log.mark(at: index) else { return nil }
         return SnapshotHead(mark: mark, membership: memberships.membership(at: index))
@@ -36,8 +35,8 @@ extension Replica {
     /// Target of a transfer in progress.
     package var transferTarget: ReplicaID? { leading?.transfer?.target }
 
-    /// Returns the last index that can be removed from the log: it is released for applying, and every follower that
-    /// was heard has it. At most `entriesMax` entries are kept for followers.
+    /// Returns the last index that can be removed from the log: it is released for applying, and every recently active
+    /// follower has it. At most `entriesMax` entries are kept for followers.
     package func compactionPoint(entriesMax: Int) -> LogIndex {
         let floor = LogIndex(handedOut.number > UInt64(entriesMax) ? handedOut.number - UInt64(entriesMax) : 0)
         var slowest = handedOut

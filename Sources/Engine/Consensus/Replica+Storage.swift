@@ -1,8 +1,9 @@
-/// Effect that must wait until a write is stored. No answer, vote or acknowledgement leaves before its write.
+/// Effect that must wait until a write is stored. No response, vote or acknowledgement is sent before the write that it
+/// depends on.
 struct Promise: Hashable, Sendable {
     enum Deed: Hashable, Sendable {
         case send(RaftMessage)
-        /// Count the own vote, if the election of this term is still open.
+        /// Count this replica's own vote, if the election of this term is still open.
         case ownVote(Term)
     }
 
@@ -10,7 +11,7 @@ struct Promise: Hashable, Sendable {
     var deed: Deed
 }
 
-/// Write that was passed to the shell and is not yet reported as stored.
+/// Write that was passed to the host and is not yet reported as stored.
 struct WriteInFlight: Hashable, Sendable {
     var token: WriteToken
     /// Last index of the log after this write.
@@ -37,10 +38,11 @@ struct Unwritten: Hashable, Sendable {
 
 /// Storage of the log and the hard state:
 ///
-/// 1. All changes of a step leave as one write with the next token. Writes are stored in the order of their tokens.
+/// 1. All changes of a step are emitted as one write with the next token. Writes are stored in the order of their
+///    tokens.
 /// 2. Some messages wait for the last write of their step: votes (§3.6.1), acknowledgements (§3.5), and requests for
 ///    votes, which name a term that must survive a crash. The candidate's own vote waits, too.
-/// 3. The answer to a heartbeat depends only on the term and the vote. It leaves at once if both are stored.
+/// 3. The response to a heartbeat depends only on the term and the vote. It is sent at once if both are stored.
 /// 4. The log is durable up to the end of the newest stored write, without the entries that a later write removes,
 ///    stored or not. An entry that was removed and received again is durable only after its second write.
 extension Replica {
@@ -71,7 +73,7 @@ extension Replica {
         deferUntilStored(.send(RaftMessage(from: id, to: peer, term: term, body: body)))
     }
 
-    /// Rule 3. If the answer waited for the disk, followers with slow disks would make their leader step down.
+    /// Rule 3. If the response waited for the disk, followers with slow disks would make their leader step down.
     mutating func answer(_ heartbeat: RaftMessage.Heartbeat, of leader: ReplicaID) {
         let answer = RaftMessage.Body.heartbeatHeard(round: heartbeat.round)
         if isHardStateStored {

@@ -1,8 +1,8 @@
-/// Transfer of the lead (§3.10):
+/// Transfer of leadership (§3.10):
 ///
 /// 1. The leader refuses new proposals and sends the target all missing entries.
-/// 2. Then it asks the target to become a candidate at once, without a pre-vote. Voters grant their votes although they
-///    still hear the leader.
+/// 2. Then it asks the target to become a candidate at once, without a pre-vote. Voters grant their votes even though
+///    the leader is still active.
 /// 3. If the leader still leads after one election timeout, it accepts proposals again.
 extension Replica {
     mutating func transfer(context: UInt64, to wanted: ReplicaID?) {
@@ -50,7 +50,7 @@ extension Replica {
         if !mayLead { follow(nil, in: term) }
     }
 
-    /// Transfers the lead to the voter with the longest log, or becomes a follower if there is no other voter. A
+    /// Transfers leadership to the voter with the longest log, or becomes a follower if there is no other voter. A
     /// transfer that has begun keeps its target.
     mutating func giveUpLead() {
         guard leading != nil, leading?.transfer == nil else { return }

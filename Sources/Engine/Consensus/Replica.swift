@@ -5,7 +5,7 @@
 package struct Replica: Sendable {
     enum Role: Hashable, Sendable {
         /// Follows a leader or waits for one. → `preCandidate` after the election timeout; → `candidate` if the leader
-        /// transfers the lead.
+        /// transfers leadership.
         case follower
         /// Asks the voters if they would vote for it, without a change of its term. → `candidate`, → `follower`.
         case preCandidate(Ballot)
@@ -34,7 +34,7 @@ package struct Replica: Sendable {
     var ticksSinceHeard = 0
     /// Ticks since the last message of the leader that do not count for the election timeout (rule 9 of elections).
     var ticksOfLongMessage = 0
-    /// Election timeout in ticks, as last drawn.
+    /// Current randomised election timeout, in ticks.
     var electionTicks: Int
 
     /// Highest index that is known to be committed (§3.5).
@@ -95,8 +95,9 @@ package struct Replica: Sendable {
         return RoleStatus(role: role, term: term, leader: leader)
     }
 
-    /// Processes all events of a turn, in order, and returns the effects. All changes leave as one write, and each
-    /// follower gets one message. So a turn with a thousand proposals costs one transaction and one message.
+    /// Processes all events of one event-loop iteration, in order, and returns the effects. All changes are emitted as
+    /// one write, and each follower gets one message. So an iteration with a thousand proposals costs one transaction
+    /// and one message.
     package mutating func step(_ events: [Event]) -> [Effect] {
         for event in events {
             handle(event)
@@ -150,7 +151,7 @@ package struct Replica: Sendable {
     }
 
     /// Releases entries for applying, once each and in order (§3.5). They must be committed, and also stored here,
-    /// because the shell may read them from its log.
+    /// because the host may read them from its log.
     private mutating func handOut() {
         let last = min(commit, stable)
         guard last > handedOut else { return }
@@ -177,8 +178,8 @@ package struct Replica: Sendable {
         unwritten.hardState = true
     }
 
-    /// Becomes a follower in `newTerm`, of `leader` or of a leader that is still unknown. Refuses the open reads of an
-    /// ended lead.
+    /// Becomes a follower in `newTerm`, of `leader` or of a leader that is still unknown. A leader that steps down
+    /// refuses its pending reads.
     mutating func follow(_ leader: ReplicaID?, in newTerm: Term) {
         enter(newTerm)
         role = .follower
@@ -194,13 +195,13 @@ package struct Replica: Sendable {
         drawElectionTicks()
     }
 
-    /// Requests a new election timeout. The shell draws it at random, so that two members seldom become candidates at
+    /// Requests a new election timeout. The host draws it at random, so that two members seldom become candidates at
     /// once (§3.4).
     mutating func drawElectionTicks() {
         effects.append(.drawElectionTicks(limits.electionTicks...2 * limits.electionTicks - 1))
     }
 
-    /// Stops this replica for good after a loss of data.
+    /// Stops this replica permanently after a loss of data.
     mutating func fail(_ damage: Damage) {
         follow(nil, in: term)
         role = .damaged

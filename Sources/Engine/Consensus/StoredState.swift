@@ -1,4 +1,4 @@
-/// Stored state of the Raft log at a start. No payload is needed: terms come as runs, and memberships as the few
+/// Stored state of the Raft log at startup. No payload is needed: terms come as runs, and memberships as the few
 /// entries that contain one.
 package struct StoredState: Hashable, Sendable {
     package var hardState: HardState

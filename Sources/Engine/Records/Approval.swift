@@ -1,6 +1,6 @@
 package import Basics
 
-/// A request of one officer that waits for a second officer of the same role. Nothing is done before that.
+/// A request that needs two-person approval. It is not executed until a second officer of the same role approves it.
 package struct Approval: Hashable, Sendable {
     package enum State: Hashable, Sendable {
         case waiting
@@ -15,7 +15,7 @@ package struct Approval: Hashable, Sendable {
     package var operation: String
     /// The role that both officers need.
     package var role: String
-    /// The officer who asked, as the journal names officers.
+    /// The officer who asked, as the audit log names officers.
     package var officer: String
     /// Id of the request's body, which only the keyrings of the centre hold.
     package var request: [UInt8]
@@ -33,7 +33,7 @@ package struct Approval: Hashable, Sendable {
     }
 }
 
-/// A step of an approval. The officer of the decision's act takes it.
+/// A step of an approval, taken by the officer in `Decision.act`.
 package enum ApprovalStep: Hashable, Sendable {
     case asked(Approval)
     case given(number: UInt32)

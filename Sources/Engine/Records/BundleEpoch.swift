@@ -5,7 +5,7 @@ package struct BundleEpoch: Hashable, Sendable {
     package var number: UInt32
     /// The public key: X25519, 32 bytes.
     package var key: [UInt8]
-    /// The oldest epoch whose bundles can still be opened. The private keys of earlier epochs were deleted.
+    /// The oldest epoch whose bundles can still be decrypted. The private keys of earlier epochs were deleted.
     package var openFrom: UInt32
     package var officer: String
 

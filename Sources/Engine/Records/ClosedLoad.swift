@@ -1,6 +1,6 @@
 package import Basics
 
-/// End of the load of a legacy register, after the centre's count has matched the source's.
+/// End of the import of a legacy register, after the centre's count has matched the source's.
 package struct ClosedLoad: Hashable, Sendable {
     package var sender: String
     /// Cutover day for which the cards were counted. It cannot change afterwards.

@@ -5,7 +5,7 @@ package import Basics
 package struct Decision: Hashable, Sendable {
     package var act: Act
     package var matter: Matter
-    /// The signature of the cluster's authority over `DecisionCodec.signed`, in X9.62 DER.
+    /// The signature of the cluster's CA over `DecisionCodec.signed`, in X9.62 DER.
     package var signature: [UInt8]
 
     package init(act: Act, matter: Matter, signature: [UInt8] = []) {
@@ -14,7 +14,7 @@ package struct Decision: Hashable, Sendable {
         self.signature = signature
     }
 
-    /// The act that justifies the decision, and the officer who entered it.
+    /// The official order that justifies the decision, and the officer who entered it.
     package struct Act: Hashable, Sendable {
         package var number: String
         package var date: Day
@@ -35,7 +35,7 @@ package struct Decision: Hashable, Sendable {
         case senderRevoked(code: String, certificateID: String)
         case senderOwes(SenderDuty)
         case editionEnacted(EditionText)
-        /// Says that the cards of a sender that are dated before a day come from an earlier register.
+        /// Declares that the cards of a sender that are dated before a day come from a legacy register.
         case earlierRegister(sender: String, until: Day)
         /// Marks the sender's legacy register as incomplete. Registers from below level 6 lack this decision.
         case loadOpened(sender: String)
@@ -43,33 +43,34 @@ package struct Decision: Hashable, Sendable {
         case reportPlaced(FiledReport)
         /// Switches a rule on or off.
         case setting(Setting, isOn: Bool)
-        /// Lets another territory register late documents from the region of a closed body.
+        /// Lets another territory register late documents from the region of a closed office.
         case succession(closed: String, successor: String)
         case seatClosed(ClosedSeat)
         /// Signed copy of the closure of an office. The successor is empty if there is none.
         case officeClosed(territory: String, successor: String)
         /// Adds an officer, or changes one.
         case officer(OfficerChange)
-        /// Says which person an officer is, by a keyed hash of the IIN. Two logins of one person have the same mark.
+        /// Links a login to a person by `mark`, a keyed hash of the individual identification number (IIN). Two logins
+        /// of one person have the same hash.
         case officerPerson(login: String, mark: String)
-        /// Says until when the client certificate of an officer is valid.
+        /// Records the expiry date of an officer's client certificate.
         case officerCertificate(login: String, until: Day)
-        /// Asks a second officer to agree to a request, or answers that question.
+        /// Requests, grants or withdraws a two-person approval.
         case approval(ApprovalStep)
         /// Restricts or destroys personal data.
         case personal(PersonalAct)
-        /// Replaces the authority that signs certificates and decisions.
+        /// Replaces the CA that signs certificates and decisions.
         case authorityReplaced(AuthorityChange)
-        /// Notes that a territory's node uses a certificate of the present authority. Its earlier one is refused from
-        /// then on. The key is a digest in hexadecimal.
+        /// Notes that a territory's node uses a certificate of the present CA. Its earlier one is refused from then on.
+        /// The key is a digest in hexadecimal.
         case certificateRenewed(node: String, key: String)
         case resourceConnected(ResourceConnection)
         case resourceDisconnected(code: String)
-        /// A decision that this program does not know. It is stored and sent on unchanged, and has no effect until a
-        /// later program knows it.
+        /// A decision that this version does not know. It is stored and forwarded unchanged, and has no effect until a
+        /// later version knows it.
         case unknown(kind: UInt32, bytes: [UInt8])
 
-        /// The name of the decision in the journal.
+        /// The name of the decision in the audit log.
         package var action: String {
             switch self {
             case .senderRegistered: "sender.registered"
@@ -142,7 +143,7 @@ package struct SenderDuty: Hashable, Sendable {
     /// The card kinds, in the form that `OwedKind` reads.
     package var kinds: [String]
     package var from: Day
-    /// The territory in whose figures the duty counts; empty if the act names none.
+    /// The territory in whose statistics the duty counts; empty if the order names none.
     package var territory: String
 
     package init(code: String, kinds: [String], from: Day, territory: String = "") {

@@ -9,7 +9,7 @@ package struct Entry: Hashable, Sendable {
     /// The first address of an entry that was moved here from a log that could not continue; nil if the entry was
     /// written here.
     package var origin: Origin?
-    /// The places of a moved document before this one, the oldest first. Written from level 4 on.
+    /// The earlier log positions of a moved document, the oldest first. Written from level 4 on.
     package var formerPlaces: [FormerPlace]
 
     package enum Body: Hashable, Sendable {
@@ -29,9 +29,9 @@ package struct Entry: Hashable, Sendable {
     }
 }
 
-/// The place of an entry in a log that diverged (design, "Lost data"). The digest is that of the chain after the entry,
-/// so it identifies the entry and all entries before it. For a document that the centre has lost, it is a digest of
-/// territory and entry. An origin is accepted once, even if its entry is moved several times.
+/// The position of an entry in a log that diverged (design, "Lost data"). The digest is that of the chain after the
+/// entry, so it identifies the entry and all entries before it. For a document that the centre has lost, it is a digest
+/// of territory and entry. An origin is accepted once, even if its entry is moved several times.
 package struct Origin: Hashable, Sendable {
     package var at: LogAddress
     /// 32 bytes.
@@ -43,8 +43,8 @@ package struct Origin: Hashable, Sendable {
     }
 }
 
-/// A place that a moved document had in an earlier log, with the numbers that people were given for it there. The
-/// numbers are on papers, so they must lead to the document wherever it is now (design, "Lost data").
+/// A position that a moved document had in an earlier log, with the numbers that people were given for it there. The
+/// numbers appear on printouts, so they must resolve to the document wherever it is now (design, "Lost data").
 package struct FormerPlace: Hashable, Sendable {
     package var at: LogAddress
     /// The seat of the log's author, which is part of the provisional number; 0 if unknown. The centre may have lost
@@ -64,7 +64,7 @@ package struct FormerPlace: Hashable, Sendable {
     /// True for a document that the centre has written and lost.
     package var isOfCentre: Bool { at.author == .centre }
 
-    /// Returns the provisional number as it is on papers, or nil if its seat is unknown.
+    /// Returns the provisional number as printed, or nil if its seat is unknown.
     ///
     /// - Parameters:
     ///   - territory: the territory of the document's author.
@@ -98,7 +98,7 @@ package struct DocumentEntry: Hashable, Sendable {
     package var sender: String
     /// The sender's id of this document. For a correction it is the id of the correcting document.
     package var document: String
-    /// The unsealed values: facts and service fields.
+    /// The unencrypted values: facts and service fields.
     package var writes: [Write]
     package var blocks: [SealedBlock]
 
@@ -131,8 +131,8 @@ package struct Serial: Hashable, Sendable {
 
 /// A write to one field: a new value, the dots that it replaces, or both. A removal from a set has no value.
 ///
-/// `place` and the entry's address are the dot of the value. Places are unique in an entry, across its unsealed writes
-/// and all its blocks.
+/// `place` and the entry's address are the dot of the value. Places are unique in an entry, across its unencrypted
+/// writes and all its blocks.
 package struct Write: Hashable, Sendable {
     package var field: FieldNumber
     package var place: UInt16
@@ -147,20 +147,20 @@ package struct Write: Hashable, Sendable {
     }
 }
 
-/// The sealed writes of one person, or of the free text, in one entry. `Vault` seals and opens them.
+/// The encrypted writes of one person, or of the free text, in one entry. `Vault` encrypts and decrypts them.
 package struct SealedBlock: Hashable, Sendable {
     /// The number of the block's key in the author's key tree. Gaps are allowed.
     package var leaf: UInt64
     /// The part of the card: 0 for free text (with content digest and signature), 1… for persons, `numbersSlot` for
-    /// numbers of cases and acts.
+    /// numbers of cases and official acts.
     package var slot: UInt16
     /// The length of the plaintext before compression.
     package var rawLength: UInt32
     /// The compressed plaintext, encrypted by `Sealing`: ciphertext and tag.
     package var sealed: [UInt8]
 
-    /// The slot of the numbers of cases, acts and registrations (`CardKind.writtenNumbers`). Written from level 4 on.
-    /// No act about a person closes it, because accounts and figures rest on these numbers.
+    /// The slot of the numbers of cases, official acts and registrations (`CardKind.writtenNumbers`). Written from
+    /// level 4 on. No personal-data order restricts it, because registers and statistics depend on these numbers.
     package static let numbersSlot: UInt16 = .max
 
     package init(leaf: UInt64, slot: UInt16, rawLength: UInt32, sealed: [UInt8]) {
@@ -171,8 +171,8 @@ package struct SealedBlock: Hashable, Sendable {
     }
 }
 
-/// A journal entry about a read of personal data (Law 510 Art. 9.4; design, "National query"). The block has basis and
-/// purpose.
+/// An audit log entry about a read of personal data (Law 510 Art. 9.4; design, "National query"). The encrypted block
+/// holds the legal basis and the purpose.
 package struct AccessEntry: Hashable, Sendable {
     /// The officer, or the operator's system account.
     package var officer: String
@@ -180,7 +180,7 @@ package struct AccessEntry: Hashable, Sendable {
     package var action: String
     /// The numbers of the subjects found.
     package var subjects: [UInt64]
-    /// The Raft index up to which the answer was read.
+    /// The Raft index at which the result was read.
     package var position: UInt64
     package var block: SealedBlock?
     /// The search terms of an action in `searches`. They have a key of their own, so that a destruction can delete them
@@ -210,7 +210,7 @@ package struct AccessEntry: Hashable, Sendable {
     package var naming: SealedBlock? { terms ?? (Self.searches.contains(action) ? block : nil) }
 }
 
-/// Actions of `ControlEntry.member` that do more than add a line to the journal.
+/// Actions of `ControlEntry.member` that do more than add an entry to the audit log.
 package enum MemberAction {
     /// A recovered centre stops waiting for territories that have not yet reported the confirmed numbers they had
     /// received.
@@ -223,7 +223,7 @@ package enum MemberAction {
     package static let entryLeftOut = "entry-left-out"
 }
 
-/// Acts on the cluster itself.
+/// Administrative operations on the cluster itself.
 package enum ControlEntry: Hashable, Sendable {
     /// A node started. `nonceSalt` is the random number in all its nonces from now on (design, "Formats").
     case started(nonceSalt: UInt64, software: String)
@@ -235,9 +235,9 @@ package enum ControlEntry: Hashable, Sendable {
     case seated(tokenHash: [UInt8], name: String, role: String, territory: String, author: AuthorNumber, seat: UInt32)
     /// An action on a node of the centre, identified by the number of its seat. `listens` sets the node's address.
     /// `MemberAction` lists further actions with an effect. All others (`add`, `promote`, `remove`, …) only record in
-    /// the journal what an operator did; the Raft log defines the group.
+    /// the audit log what an operator did; the Raft log defines the group.
     case member(action: String, number: UInt64, name: String, address: String, officer: String)
-    /// A decision of the centre for the whole nation.
+    /// A decision of the centre that applies on every node.
     case decision(Decision)
     /// The centre lost its quorum and continues from one node's store.
     case recovered(Recovery)
@@ -249,11 +249,11 @@ package enum ControlEntry: Hashable, Sendable {
     case reseated(
         secretHash: [UInt8], name: String, territory: String, former: AuthorNumber, cause: ReseatCause,
         author: AuthorNumber, seat: UInt32)
-    /// A territorial body was opened, closed, or given another node or a limit for its line.
+    /// A territorial office was opened, closed, or given another node or a bandwidth cap.
     case territory(TerritoryAct)
     /// A record got another holder.
     case transferred(RecordTransfer)
-    /// Raises the level of the centre's group from the next entry on.
+    /// Raises the feature level of the centre's group from the next entry on.
     case levelRaised(LevelRaise)
 }
 

@@ -1,10 +1,10 @@
-/// A filed report: the official figures of a form for a period. Later changes are compared with them.
+/// A filed report: the official statistics of a form for a period. Later changes are compared with them.
 package struct FiledReport: Hashable, Sendable {
     package struct Figure: Hashable, Sendable {
         package var indicator: String
-        /// The territory; empty for the nation.
+        /// The territory; empty for the national total.
         package var territory: String
-        /// The figure without its decimal point; nil for a share without a whole.
+        /// The value without its decimal point; nil for a ratio without a denominator.
         package var value: Int64?
 
         package init(indicator: String, territory: String, value: Int64?) {
@@ -21,7 +21,7 @@ package struct FiledReport: Hashable, Sendable {
     package var note: String
     /// The Raft index up to which the records were counted.
     package var position: UInt64
-    /// The figures without breakdowns, in the report's order. From level 3 on, a digest of each breakdown follows.
+    /// The statistics without breakdowns, in the report's order. From level 3 on, a digest of each breakdown follows.
     package var figures: [Figure]
 
     package init(form: String, period: String, note: String, position: UInt64, figures: [Figure]) {
@@ -54,7 +54,7 @@ package struct FiledReports: Hashable, Sendable {
         held.values.compactMap(\.first?.report).filter { $0.form == form }.map(\.period).sorted()
     }
 
-    /// Returns true if the report breaks rule V906: filed figures can change only with a note.
+    /// Returns true if the report breaks rule V906: filed statistics can change only with a note.
     package func lacksNote(_ report: FiledReport) -> Bool {
         guard let last = revisions(form: report.form, period: report.period).last else { return false }
         return report.note.isEmpty && last.report.figures != report.figures

@@ -1,4 +1,5 @@
-/// Actions of journal entries about heads of the tree over all logs. `AccessEntry.position` is the size of the tree.
+/// Actions of audit log entries about heads of the Merkle tree over all logs. `AccessEntry.position` is the size of the
+/// tree.
 package enum HeadAction {
     /// The centre signed a head.
     package static let signed = "head.signed"

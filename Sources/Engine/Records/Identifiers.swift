@@ -48,8 +48,8 @@ package struct LogAddress: Hashable, Comparable, Sendable {
     }
 }
 
-/// The name of one written value: author, index and place in the entry. It is unique and never changes
-/// (design, "Merge").
+/// The identifier of one written value: author, index and place in the entry. It is unique and never changes (design,
+/// "Merge").
 package struct Dot: Hashable, Comparable, Sendable {
     package var at: LogAddress
     package var place: UInt16
@@ -70,7 +70,7 @@ package struct RecordID: Hashable, Comparable, Sendable {
     package var high: UInt64
     package var low: UInt64
 
-    /// The id in place of one for blocks of access entries, because they belong to no record.
+    /// Placeholder id for the blocks of access entries, which belong to no record.
     package static let none = RecordID(high: 0, low: 0)
 
     package init(high: UInt64, low: UInt64) {

@@ -5,7 +5,7 @@ package struct JournalName: Hashable, Sendable {
     package var territory: String?
 
     private static let separator = " at "
-    /// Begins the names of officers. Other names, such as `system:root`, are known only on one machine.
+    /// Prefix of officers' names. Other names, such as `system:root`, are known only on one machine.
     private static let prefix = "officer:"
 
     package init(officer: String, territory: String?) {
@@ -27,7 +27,7 @@ package struct JournalName: Hashable, Sendable {
 
     package var text: String { territory.map { officer + Self.separator + $0 } ?? officer }
 
-    /// Returns true if a search for this name or login means the officer.
+    /// Returns true if a search for this name or login matches the officer.
     package func matches(_ wanted: String) -> Bool {
         wanted == text || wanted == officer || Self.prefix + wanted == officer
     }
@@ -37,7 +37,8 @@ package struct JournalName: Hashable, Sendable {
         [wanted, prefix + wanted, JournalName(wanted).officer]
     }
 
-    /// Returns the name of the same officer in all logs. The names of others get the territory where they are known.
+    /// Returns a name that identifies the same user in all logs. Machine-local names are qualified with their
+    /// territory.
     ///
     /// - Parameter place: territory whose log contains the entry.
     package func person(in place: String) -> JournalName {

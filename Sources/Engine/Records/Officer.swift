@@ -1,6 +1,6 @@
 package import Basics
 
-/// A person or a program that may use the nodes, by an act of the centre.
+/// A user account of a person or an API client, created by an order of the centre.
 package struct Officer: Hashable, Sendable {
     /// The name to sign in with, such as `a.serikova`.
     package var login: String
@@ -19,7 +19,7 @@ package struct Officer: Hashable, Sendable {
     package var from: Day
     package var to: Day?
     package var isDisabled = false
-    /// Id of the password and the one-time secret, which only keyrings hold; empty if the officer has no password.
+    /// Id of the password and the TOTP secret, which only keyrings hold; empty if the officer has no password.
     package var credential: [UInt8] = []
     /// SHA-256 of the public key of the officer's client certificate; empty if there is none.
     package var certificateKey: [UInt8] = []
@@ -42,7 +42,7 @@ package struct Officer: Hashable, Sendable {
         self.to = to
     }
 
-    /// Name and post, as papers have them.
+    /// Name and post, as shown on printouts.
     package var nameWithPost: String { [name, post].filter { !$0.isEmpty }.joined(separator: ", ") }
 
     /// True if the officer may sign in on this day.
@@ -51,8 +51,8 @@ package struct Officer: Hashable, Sendable {
     }
 }
 
-/// A token with which an agency's program calls the API. The program may only submit documents of one sender,
-/// and fetch the answers to its requests.
+/// A token with which an agency's client calls the API. The client may only submit documents of one sender, and fetch
+/// the answers to its requests.
 package struct AgencyToken: Hashable, Sendable {
     /// SHA-256 of the token. The token itself is shown once and stored nowhere.
     package var hash: [UInt8]
@@ -70,17 +70,17 @@ package struct AgencyToken: Hashable, Sendable {
 
 /// A change to one officer. It contains the whole officer after the change.
 package struct OfficerChange: Hashable, Sendable {
-    /// The raw value is part of the entry and of the action in the journal.
+    /// The raw value is part of the entry and of the action in the audit log.
     package enum Verb: String, Hashable, Sendable, CaseIterable {
         case added
         case disabled
-        /// The officer has a new password, a new one-time secret, or both.
+        /// The officer has a new password, a new TOTP secret, or both.
         case reset
         /// The officer has a new token.
         case token
     }
 
-    /// Number of the act by which an officer replaces the own password. The one-time secret stays.
+    /// Order number that marks a password change by the officer themselves. The TOTP secret stays.
     package static let ownPasswordAct = "own password"
 
     package var verb: Verb
@@ -92,19 +92,19 @@ package struct OfficerChange: Hashable, Sendable {
     }
 }
 
-/// The officers of the nation, built by applying all decisions in order.
+/// All officers of the cluster, built by applying all decisions in order.
 package struct OfficerRegister: Hashable, Sendable {
     /// The officers by login.
     package private(set) var officers: [String: Officer] = [:]
-    /// The act of the last change to each officer, by login.
+    /// The official order of the last change to each officer, by login.
     package private(set) var acts: [String: Decision.Act] = [:]
-    /// Marks of the persons by login. Officers of earlier releases have none.
+    /// Keyed hashes that identify persons, by login. Officers of earlier releases have none.
     private var persons: [String: String] = [:]
-    /// Last days of client certificates by login.
+    /// Expiry dates of client certificates, by login.
     private var certificateEnds: [String: Day] = [:]
-    /// Logins by their spelling in small letters.
+    /// Logins by their lowercase form.
     private var spellings: [String: String] = [:]
-    /// Logins whose password hash or one-time secret is older than the last replacement of the authority.
+    /// Logins whose password hash or TOTP secret is older than the last replacement of the CA.
     private var exposed: Set<String> = []
     /// True if every caller must be an officer. Until a decision says so, the system account on a node's own socket may
     /// use every operation.
@@ -119,10 +119,10 @@ package struct OfficerRegister: Hashable, Sendable {
 
     package func officer(inAnyCase login: String) -> Officer? { spellings[login.lowercased()].flatMap { officers[$0] } }
 
-    /// True if the thief of a node of the centre may have the officer's password hash and one-time secret.
+    /// True if the thief of a node of the centre may have the officer's password hash and TOTP secret.
     package func isExposed(_ login: String) -> Bool { exposed.contains(login) }
 
-    /// Returns the officer whom the journal or a card names, such as `officer:a.serikova`.
+    /// Returns the officer whom the audit log or a card names, such as `officer:a.serikova`.
     package func officer(named name: String) -> Officer? { JournalName(name).login.flatMap { officers[$0] } }
 
     /// Returns the officer with this client certificate.
@@ -130,8 +130,8 @@ package struct OfficerRegister: Hashable, Sendable {
         key.isEmpty ? nil : list.first { $0.certificateKey == key }
     }
 
-    /// Returns the last day of an officer's client certificate. Nil if there is none, or if its end is not known:
-    /// earlier releases registered only the key.
+    /// Returns the last day of an officer's client certificate. Nil if there is none, or if its expiry date is not
+    /// known: earlier releases registered only the key.
     package func certificateEnd(of officer: Officer) -> Day? {
         officer.certificateKey.isEmpty ? nil : certificateEnds[officer.login]
     }
@@ -149,8 +149,8 @@ package struct OfficerRegister: Hashable, Sendable {
         persons[one].map { $0 == persons[other] } ?? false
     }
 
-    /// Returns the logins of which the centre does not know the person, as soon as it knows the first person. Each of
-    /// them may be a second login of another officer.
+    /// Returns the logins that are not linked to a person; empty until at least one login is linked. Each unlinked
+    /// login may be a second login of another officer.
     package func unknownPersons(among logins: [String]) -> [String] {
         knowsPersons ? logins.filter { persons[$0] == nil } : []
     }
@@ -165,10 +165,10 @@ package struct OfficerRegister: Hashable, Sendable {
         one == other || areOnePerson(one, other) || areDeputyAndReplaced(one, other)
     }
 
-    /// True if the centre knows which persons some officers are.
+    /// True if at least one login is linked to a person.
     package var knowsPersons: Bool { !persons.isEmpty }
 
-    /// Returns the mark of the person who has a login; nil if the centre does not know the person.
+    /// Returns the keyed hash of the person who has a login; nil if the centre does not know the person.
     package func person(_ login: String) -> String? { persons[login] }
 
     /// Returns the number of officers of a role who can sign in on this day.
@@ -182,8 +182,8 @@ package struct OfficerRegister: Hashable, Sendable {
         officers.values.count { $0.role == role && ($0.from <= day || $0.revision > 1) } >= 2
     }
 
-    /// Returns the number of persons of a role who can sign in on this day, as far as they are certainly different.
-    /// Until the centre knows the first person, each login counts as one.
+    /// Returns the number of provably distinct persons of a role who can sign in on this day. Until the first login is
+    /// linked to a person, each login counts as one.
     package func activePersons(role: String, on day: Day) -> Int {
         let active = officers.values.filter { $0.role == role && $0.isActive(on: day) }
         guard knowsPersons else { return active.count }
@@ -195,7 +195,8 @@ package struct OfficerRegister: Hashable, Sendable {
         change.officer.revision != (officers[change.officer.login]?.revision ?? 0) + 1
     }
 
-    /// Keeps lost changes in force at a territory. Revisions do not count them, so the centre's next change applies.
+    /// Keeps changes that the centre has lost in force at a territory. They do not advance the revision, so the
+    /// centre's next change applies.
     package mutating func keep(lost decisions: [Decision]) {
         for decision in decisions {
             guard let lost = decision.officer else { continue }

@@ -1,4 +1,4 @@
-/// A card kind that a sender owes: `CT-1` every month, `RF-1/quarter` every quarter.
+/// A card kind that a sender must submit: `CT-1` every month, `RF-1/quarter` every quarter.
 package struct OwedKind: Hashable, Sendable {
     package var kind: String
     package var isQuarterly: Bool

@@ -1,7 +1,7 @@
-/// Dictionary for values that are copied before each change, such as the law in force. A change of a copy copies the
-/// elements of one part, not all of them.
+/// Sharded dictionary for values that are copied before each change, such as the law in force. Copy-on-write then
+/// copies only one shard (*part*).
 package struct PartedDictionary<Key: Hashable & Sendable, Value: Hashable & Sendable>: Hashable, Sendable {
-    /// With 100,000 elements, a part has about as many elements as there are parts to refer to.
+    /// With 100,000 elements, the size of a part is comparable to the number of parts.
     private static var partCount: Int { 512 }
 
     private var parts: [[Key: Value]] = Array(repeating: [:], count: Self.partCount)

@@ -1,22 +1,22 @@
 package import Basics
 
-/// An act of the centre about the personal data of one person: it blocks, unblocks or destroys the data, or bars their
-/// destruction for a time (Law 94-V Art. 18, 24, 25).
+/// An order of the centre about the personal data of one person: it restricts the data, lifts a restriction, destroys
+/// the data, or bars their destruction for a time (Law 94-V Art. 18, 24, 25).
 ///
-/// An act names records and slots, never keys. So it also covers later corrections, copies that arrive through other
+/// An order names records and slots, never keys. So it also covers later corrections, copies that arrive through other
 /// territories, and files that were restored from a backup.
 package struct PersonalAct: Hashable, Sendable {
     package enum Verb: UInt8, Hashable, Sendable, CaseIterable {
-        /// Hides the data in every answer. Figures stay as they are.
+        /// Restricts the data: hides them in every response. Statistics do not change.
         case block = 1
         case unblock = 2
-        /// Closes blocked data for ever. Each node deletes the keys once this act is on its disk.
+        /// Makes restricted data permanently unreadable. Each node deletes the keys once this order is on its disk.
         case destroy = 3
         /// Bars the destruction of records until a day.
         case hold = 4
         case release = 5
 
-        /// The name of the act in the journal.
+        /// The name of the order in the audit log.
         package var action: String {
             switch self {
             case .block: "personal.blocked"
@@ -28,18 +28,18 @@ package struct PersonalAct: Hashable, Sendable {
         }
     }
 
-    /// Action in the journal by which a territory confirms that its keys of a matter's data are deleted. The position
-    /// of the entry is the number of the matter.
+    /// Audit log action by which a territory confirms that it has deleted its keys for the data of a restriction case.
+    /// The entry's `position` is the case number.
     package static let erasedAction = "personal.erased"
 
     /// The data of one person in one record.
     package struct Part: Hashable, Sendable {
         package var record: RecordID
-        /// The slot of the sealed block; 0 for free text.
+        /// The slot of the encrypted block; 0 for free text.
         package var slot: UInt16
         package var scope: Scope
-        /// Place of an element that a correction has replaced in a list of persons. The act then closes the former data
-        /// of the person, and not what the correction has written. Nil in all other parts.
+        /// Place of an element that a correction has replaced in a list of persons. The order then restricts the former
+        /// data of the person, and not what the correction has written. Nil in all other parts.
         package var former: UInt16?
 
         package init(record: RecordID, slot: UInt16, scope: Scope = .record, former: UInt16? = nil) {
@@ -49,19 +49,19 @@ package struct PersonalAct: Hashable, Sendable {
             self.former = former
         }
 
-        /// The basis and purpose that an officer typed for a look.
+        /// The basis and purpose that an officer typed for an audited read.
         package static func reasons(of look: LogAddress) -> Part {
             Part(record: .none, slot: 0, scope: .entry(look))
         }
 
-        /// The look whose reasons the part names; nil for data in a record.
+        /// The audited read whose reasons the part names; nil for data in a record.
         package var look: LogAddress? {
             if record == .none, case .entry(let at) = scope { at } else { nil }
         }
     }
 
-    /// The entries of a record in which a slot belongs to the person. In a list of persons, each document counts its
-    /// elements anew, so the slot alone does not identify the person.
+    /// The entries of a record in which a slot belongs to the person. In a list of persons, each document numbers its
+    /// elements independently, so the slot alone does not identify the person.
     package enum Scope: Hashable, Sendable {
         case record
         /// The documents that open the record. They are copies of one document.
@@ -96,12 +96,13 @@ package struct PersonalAct: Hashable, Sendable {
     }
 
     package var verb: Verb
-    /// The number of the matter, from 1 on. A block or a hold begins a matter; the other acts continue it.
+    /// The number of the restriction case, counted from 1. `block` and `hold` open a case; the other verbs continue it.
     package var number: UInt32
-    /// The data concerned. Only a block or a hold names them. From level 4 on, a destruction adds the reasons of looks
-    /// that name the person.
+    /// The data concerned. Only `block` and `hold` name them. From level 4 on, a destruction adds the reasons of
+    /// audited reads that name the person.
     package var parts: [Part]
-    /// The code of the legal ground, such as `94-V/25/2/8`. Names and reasons are in the claim's card, in sealed form.
+    /// The code of the legal ground, such as `94-V/25/2/8`. Names and reasons are in the claim's card, in encrypted
+    /// form.
     package var ground: String
     /// The day on which the centre decided.
     package var day: Day

@@ -1,6 +1,6 @@
 package import Basics
 
-/// The personal data that acts have restricted, built by applying all decisions in order.
+/// The personal data that orders have restricted, built by applying all decisions in order.
 package struct PersonalRegister: Hashable, Sendable {
     package enum State: String, Hashable, Sendable {
         case blocked
@@ -10,25 +10,25 @@ package struct PersonalRegister: Hashable, Sendable {
         case released
     }
 
-    /// A block or a hold, with what followed from it.
+    /// A restriction case: a restriction or a legal hold, with the orders that followed it.
     package struct Matter: Hashable, Sendable {
         package var number: UInt32
         package var parts: [PersonalAct.Part]
         package var ground: String
         package var state: State
-        /// The day of the last act, and the last day of a hold.
+        /// The day of the last order, and the last day of a hold.
         package var day: Day
         package var until: Day?
         package var begun: Decision.Act
-        /// The last act of the matter.
+        /// The last order of the restriction case.
         package var act: Decision.Act
-        /// Number of searches without a result that the destruction names. They stand in no part.
+        /// Number of searches without a result that the destruction names. They are not listed in `parts`.
         package var searches = 0
 
         /// True if the data are hidden.
         package var isClosed: Bool { state == .blocked || state == .destroyed }
 
-        /// Returns true if the matter concerns the block of this slot in a document of the record.
+        /// Returns true if the restriction case concerns the block of this slot in a document of the record.
         package func includes(_ slot: UInt16, of record: RecordID, in at: LogAddress, opens: Bool) -> Bool {
             parts.contains { $0.record == record && $0.slot == slot && $0.scope.includes(at, opens: opens) }
         }
@@ -37,49 +37,49 @@ package struct PersonalRegister: Hashable, Sendable {
         package func isHeld(on day: Day) -> Bool { state == .held && until.map { day <= $0 } ?? false }
     }
 
-    /// The reason why an act has no effect, in the form of `NationLaw.Refusal`.
+    /// The reason why an order has no effect, in the form of `NationLaw.Refusal`.
     package struct Refusal: Hashable, Sendable {
         package var code: String
         package var reason: String
         package var remedy: String
     }
 
-    /// The matters by number.
+    /// The restriction cases by number.
     package private(set) var matters = PartedDictionary<UInt32, Matter>()
-    /// Numbers of the matters whose data are destroyed, in the order of the acts.
+    /// Numbers of the restriction cases whose data are destroyed, in order of destruction.
     package private(set) var destroyed: [UInt32] = []
-    /// Number of acts that have blocked or destroyed data.
+    /// Number of orders that have restricted or destroyed data.
     package private(set) var closings = 0
     private var numbers = PartedDictionary<RecordID, [UInt32]>()
     private var blockedNumbers: Set<UInt32> = []
 
     package init() {}
 
-    /// The matters in ascending order of numbers.
+    /// The restriction cases in ascending order of numbers.
     package var list: [Matter] { latest(matters.count) }
 
     /// The restrictions in force, in ascending order of numbers. Ended cases are not read.
     package var blocked: [Matter] { blockedNumbers.sorted().compactMap { matters[$0] } }
     package var hasBlocked: Bool { !blockedNumbers.isEmpty }
 
-    /// Returns the last matters in ascending order of numbers, which have no gaps.
+    /// Returns the last restriction cases in ascending order of numbers, which have no gaps.
     package func latest(_ limit: Int, before number: Int = .max) -> [Matter] {
         let end = min(matters.count, max(1, number) - 1)
         return (max(0, end - limit)..<end).compactMap { matters[UInt32($0) + 1] }
     }
 
-    /// The number of the next matter.
+    /// The number of the next restriction case.
     package var next: UInt32 { UInt32(matters.count) + 1 }
 
-    /// Returns the matters that concern a record, ascending.
+    /// Returns the restriction cases that concern a record, ascending.
     package func matters(of record: RecordID) -> [Matter] {
         numbers[record]?.compactMap { matters[$0] } ?? []
     }
 
-    /// Returns the matters that hide data of a record, ascending.
+    /// Returns the restriction cases that hide data of a record, ascending.
     ///
-    /// - Parameter isApart: true if an earlier record has the same id. Only acts that name single entries concern this
-    ///   one.
+    /// - Parameter isApart: true if an earlier record has the same id. Only orders that name single entries concern
+    ///   this one.
     package func closures(of record: RecordID, isApart: Bool = false) -> [Matter] {
         let closures = matters(of: record).filter(\.isClosed)
         guard isApart else { return closures }
@@ -92,14 +92,14 @@ package struct PersonalRegister: Hashable, Sendable {
         }
     }
 
-    /// Returns true if an act has destroyed exactly this part.
+    /// Returns true if an order has destroyed exactly this part.
     package func isDestroyed(_ part: PersonalAct.Part) -> Bool {
         matters(of: part.record).contains { $0.state == .destroyed && $0.parts.contains(part) }
     }
 
     // MARK: Rules
 
-    /// Returns the reason why an act cannot take effect; nil if it can.
+    /// Returns the reason why an order cannot take effect; nil if it can.
     package func refusal(of act: PersonalAct) -> Refusal? {
         switch act.verb {
         case .block, .hold: refusal(toBegin: act)
@@ -132,10 +132,10 @@ package struct PersonalRegister: Hashable, Sendable {
         }
     }
 
-    /// Returns a matter that makes a block of these parts superfluous; nil if there is none.
+    /// Returns a restriction case that makes restricting these parts redundant; nil if there is none.
     ///
-    /// A block can share parts with others. Each matter closes all its parts until its own end, so the end of one
-    /// matter shows nothing that another one closes.
+    /// Cases can overlap. Each case hides all its parts until it ends, so ending one case reveals nothing that another
+    /// hides.
     private func sameMatter(as parts: [PersonalAct.Part]) -> Matter? {
         let left = parts.filter { !isDestroyed($0) }
         guard let one = left.first else {
@@ -167,7 +167,7 @@ package struct PersonalRegister: Hashable, Sendable {
         return nil
     }
 
-    // MARK: Acts
+    // MARK: Orders
 
     package mutating func apply(_ decision: Decision) {
         guard case .personal(let act) = decision.matter else { return }

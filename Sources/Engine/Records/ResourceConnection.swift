@@ -1,4 +1,4 @@
-/// Address at which the centre calls another body's system for the information exchange (Law 510, Art. 16-1).
+/// Address at which the centre calls another agency's system for the information exchange (Law 510, Art. 16-1).
 package struct ResourceConnection: Hashable, Sendable {
     /// Name of the resource in requests, metrics and the audit log.
     package var code: String

@@ -1,34 +1,33 @@
-/// Acts about personal data that a recovered centre has lost, and that territories bring back
-/// (design, "Centre behind").
+/// Replays personal-data orders that a recovered centre has lost, and that territories resend (design, "Centre
+/// behind").
 ///
-/// The centre decides the acts again in their old order. Officers can have begun other matters since, so a matter can
-/// get another number.
+/// The centre reissues them in their original sequence. Officers may have opened other restriction cases since, so a
+/// case can get another number.
 package struct ReturnedActs: Sendable {
-    /// Result for one act.
+    /// Result for one order.
     package enum Step: Hashable, Sendable {
-        /// The centre has decided so already.
+        /// The order is already in force at the centre.
         case inForce
         case decide(PersonalAct)
         case refused(PersonalRegister.Refusal)
     }
 
-    /// Present numbers of the matters that the lost acts began, by their lost numbers. 0 for a matter that could not
-    /// begin again.
+    /// Maps the case numbers in lost orders to current case numbers; 0 for a case that could not be reopened.
     private var numbers: [UInt32: UInt32] = [:]
-    /// Present numbers in `numbers`.
+    /// The current case numbers that occur in `numbers`.
     private var taken: Set<UInt32> = []
 
     package init() {}
 
-    /// Returns what to do about the next act. Call this again for the same act after it was decided: the later acts of
-    /// its matter need the new number.
+    /// Returns what to do about the next order. Call this again for the same order after it was decided: the later
+    /// orders of its restriction case need the new number.
     package mutating func step(
         _ act: PersonalAct, by paper: Decision.Act, in register: PersonalRegister
     ) -> Step {
         var act = act
         switch act.verb {
         case .block, .hold:
-            // Lost matters can have the same data and the same act, so each present one stands for one of them.
+            // Lost cases can have the same data and the same order, so each current case matches only one of them.
             if let former = numbers[act.number] { taken.remove(former) }
             if let same = register.matter(begunBy: act, paper, except: taken) {
                 numbers[act.number] = same.number
@@ -38,7 +37,7 @@ package struct ReturnedActs: Sendable {
             numbers[act.number] = 0
             act.number = register.next
         case .unblock, .destroy, .release:
-            // A matter without a lost beginning has kept its number.
+            // A case keeps its number if the order that opened it was not lost.
             act.number = numbers[act.number] ?? act.number
             guard act.number > 0 else {
                 return .refused(
@@ -53,11 +52,11 @@ package struct ReturnedActs: Sendable {
 }
 
 extension PersonalRegister {
-    /// Returns the matter that an act has begun, or one that an officer has begun since for the same data.
+    /// Returns the restriction case that an order opened, or one that an officer has since opened for the same data.
     fileprivate func matter(
         begunBy act: PersonalAct, _ paper: Decision.Act, except others: Set<UInt32>
     ) -> Matter? {
-        // A matter with these parts concerns the record of the first one.
+        // A restriction case with these parts concerns the record of the first one.
         guard let record = act.parts.first?.record else { return nil }
         return matters(of: record).first { matter in
             !others.contains(matter.number) && matter.parts == act.parts && matter.until == act.until
@@ -67,14 +66,14 @@ extension PersonalRegister {
 }
 
 extension PersonalRegister.Matter {
-    /// True until an act ends the block or the hold.
+    /// True until an order ends the restriction or the hold.
     fileprivate var isOpen: Bool { state == .blocked || state == .held }
 }
 
 extension Decision.Matter {
-    /// True if stored cards would be unreadable without the decision, counted in another month, shown although they
-    /// are blocked, or sent to a closed node. A new authority has signed the decisions after it.
-    /// Below level 6, only these return after a loss.
+    /// True if stored cards would be unreadable without the decision, counted in another month, shown although they are
+    /// restricted, or sent to a closed node. Also true for a CA replacement, because the new CA signed all later
+    /// decisions. Below level 6, only these decisions are restored after a loss.
     package var isNeededByCards: Bool {
         switch self {
         case .personal, .editionEnacted, .senderRegistered, .senderRevoked, .senderOwes, .earlierRegister,
@@ -84,8 +83,8 @@ extension Decision.Matter {
         }
     }
 
-    /// Returns true if this decision, made after a loss, has settled what a lost one decided. A lost revocation always
-    /// comes back, because the key can be stolen.
+    /// Returns true if this decision, made after a loss, supersedes a lost one. A lost revocation is always restored,
+    /// because the key may have been stolen.
     package func overrides(_ lost: Decision.Matter) -> Bool {
         switch (self, lost) {
         case (.editionEnacted(let own), .editionEnacted(let other)): own.from == other.from
@@ -110,8 +109,8 @@ extension Decision {
         if case .authorityReplaced(let change) = matter { change } else { nil }
     }
 
-    /// Returns true if this decision is a lost one, or its repetition. A repetition has another signature. It can also
-    /// leave an officer disabled, and a report without its position in the lost log.
+    /// Returns true if this decision is the lost one or its replay. A replay has a different signature. It can also
+    /// leave an officer disabled, or omit a report's position in the lost log.
     package func repeats(_ lost: Decision) -> Bool {
         guard act == lost.act else { return false }
         return matter == lost.matter || matter == lost.matter.withoutLostParts

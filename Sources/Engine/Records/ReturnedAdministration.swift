@@ -10,7 +10,7 @@ package struct ReturnedAdministration: Sendable {
         case decide(Decision.Matter)
         /// The officer is disabled in place of the lost change, and needs a new credential.
         case disabled(Officer)
-        /// A decision after the loss has settled the subject.
+        /// A decision made after the loss takes precedence.
         case superseded
     }
 
@@ -51,7 +51,7 @@ package struct ReturnedAdministration: Sendable {
             // A state that a later lost change has ended must not be usable, even for a moment.
             return .decide(hasCredential && returned.last == lost ? lost.matter : lost.matter.withoutLostParts)
         }
-        // The same act can have switched a rule on, off and on again.
+        // The same order can have switched a rule on, off and on again.
         let isUndone =
             lost.matter.narrowsAccess && returned.last == lost && all.last?.decision.matter != lost.matter
             && !all.contains { $0.decision == lost } && later.count < returned.count
@@ -107,7 +107,7 @@ extension Decision.Matter {
 
     fileprivate var narrowsAccess: Bool { if case .resourceDisconnected = self { true } else { isStrictSetting } }
 
-    /// True for the value of a setting that allows less.
+    /// True for the more restrictive value of a setting.
     package var isStrictSetting: Bool {
         guard case .setting(let setting, let isOn) = self else { return false }
         switch setting {

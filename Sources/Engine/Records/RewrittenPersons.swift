@@ -1,9 +1,9 @@
 import Basics
 
-/// Persons of a list that corrections have written anew.
+/// Finds the persons in a list that corrections have rewritten.
 ///
 /// A correction of a person removes the element of a list and adds another one. The new element names the dots of the
-/// earlier one, so an act on the earlier one reaches it, too. An act on former data does not
+/// earlier one, so an order on the earlier one reaches it, too. An order on former data does not
 /// (`PersonalAct.Part.former`).
 package struct RewrittenPersons {
     /// A block that holds a person of a list.
@@ -20,12 +20,12 @@ package struct RewrittenPersons {
         }
     }
 
-    /// The blocks with a person that replaces a closed one, directly or through other corrections.
+    /// The blocks with a person that replaces a restricted one, directly or through other corrections.
     package private(set) var blocks: [Block] = []
 
     /// - Parameters:
     ///   - candidates: blocks with persons of lists.
-    ///   - isClosed: returns true if an act closes the element with this dot.
+    ///   - isClosed: returns true if an order restricts the element with this dot.
     package init(in candidates: [Block], isClosed: (Dot) -> Bool) {
         var left = candidates.filter { !$0.person.replaces.isEmpty }
         var dots: Set<Dot> = []

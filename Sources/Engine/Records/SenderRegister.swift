@@ -1,6 +1,6 @@
 package import Basics
 
-/// The senders of the nation, built by applying all decisions in order.
+/// All senders (agencies that submit cards), built by applying all decisions in order.
 package struct SenderRegister: Hashable, Sendable {
     package struct Sender: Hashable, Sendable {
         package var code: String
@@ -9,16 +9,16 @@ package struct SenderRegister: Hashable, Sendable {
         /// The duties of the sender, in the order of the decisions. For a month, the last duty that begins before the
         /// end of the month applies.
         package var duties: [SenderDuty]
-        /// Cards that are dated before this day come from an earlier register; nil if none do.
+        /// Cards that are dated before this day come from a legacy register; nil if none do.
         package var earlierUntil: Day?
         /// True if a decision has opened the load. False for a legacy register from below level 6.
         package var hasOpenedLoad = false
         package var closedLoad: ClosedLoad?
-        /// The act of the sender's first registration.
+        /// The official order of the sender's first registration.
         package var act: Decision.Act
     }
 
-    /// A certificate, and the act that revoked it.
+    /// A certificate, and the official order that revoked it.
     package struct RegisteredCertificate: Hashable, Sendable {
         package var certificate: SenderCertificate
         package var revoked: Decision.Act?
@@ -39,7 +39,7 @@ package struct SenderRegister: Hashable, Sendable {
     package private(set) var senders: [String: Sender] = [:]
     /// True if documents of unregistered senders are accepted, as they are until a decision refuses them.
     package private(set) var takesUnregistered = true
-    /// Number of decisions about earlier registers.
+    /// Number of decisions about legacy registers.
     package private(set) var earlierRegisters = 0
     package private(set) var requiresLoadApproval = false
     package private(set) var requiresArticlePrefix = false
@@ -51,7 +51,7 @@ package struct SenderRegister: Hashable, Sendable {
 
     package func sender(_ code: String) -> Sender? { senders[code] }
 
-    /// Codes of the senders with an earlier register, in ascending order.
+    /// Codes of the senders with a legacy register, in ascending order.
     package var sendersOfEarlierRegisters: [String] {
         earlierRegisters == 0 ? [] : list.filter { $0.earlierUntil != nil }.map(\.code)
     }
@@ -95,13 +95,13 @@ package struct SenderRegister: Hashable, Sendable {
         senders[code]?.duties.last { $0.from <= last }
     }
 
-    /// Returns the card kinds that a sender owes in the month that ends with this day, monthly or quarterly.
+    /// Returns the card kinds that a sender must submit in the month that ends with this day, monthly or quarterly.
     package func owed(by code: String, monthEnding last: Day) -> [String] {
         duty(of: code, monthEnding: last)?.kinds.map { OwedKind($0).kind } ?? []
     }
 
-    /// Returns the day of a card if the card comes from an earlier register; otherwise nil. Reports count the card on
-    /// this day, and its terms ended long ago.
+    /// Returns the day of a card if the card comes from a legacy register; otherwise nil. Reports count the card on
+    /// this day, and its deadlines passed long ago.
     package func earlierDay(_ day: Day?, of code: String) -> Day? {
         guard earlierRegisters > 0, let day, let until = senders[code]?.earlierUntil, day < until else { return nil }
         return day
@@ -153,7 +153,7 @@ package struct SenderRegister: Hashable, Sendable {
         addIfNew(code, act)
         if !registration.name.isEmpty { senders[code]?.name = registration.name }
         guard let certificate = registration.certificate else { return }
-        // A certificate that is registered again gets the days of the new act, and an earlier revocation ends.
+        // Registering a certificate again sets the validity period of the new order, and ends an earlier revocation.
         senders[code]?.certificates.removeAll { $0.certificate.id == certificate.id }
         senders[code]?.certificates.append(RegisteredCertificate(certificate: certificate, revoked: nil))
     }

@@ -1,12 +1,13 @@
-/// Record ids that cards of several territories have, with different content (design, "Formats").
+/// Record id collisions: cards of several territories with the same id but different content (design, "Formats").
 ///
-/// The record that the centre applied first keeps the id. Each other record gets an id of its own, which follows from
-/// the common one and from the territory that opened the record. If the cards are of one territory, a `scope` takes
-/// the place of the territory's code.
+/// The record that the centre applied first keeps the id. Each other record gets an id of its own, which is derived
+/// from the common one and from the territory that opened the record. If the cards are of one territory, a `scope`
+/// takes the place of the territory's code.
 package struct SharedIDs: Hashable, Sendable {
-    /// By common id: each territory that holds another record than the first, with the territory that opened it.
+    /// For each shared id, maps a territory that holds a record other than the first to the territory that opened that
+    /// record.
     private var openers = PartedDictionary<RecordID, [String: String]>()
-    /// Numbers of ids by which a territory means another record than the first.
+    /// For each territory, the number of ids that resolve to a record other than the first.
     private var counts: [String: Int] = [:]
 
     package init() {}
@@ -25,16 +26,17 @@ package struct SharedIDs: Hashable, Sendable {
     /// True if several records have this id.
     package func contains(_ common: RecordID) -> Bool { openers[common] != nil }
 
-    /// True if a territory means another record than the first by some id.
+    /// True if some id resolves, for this territory, to a record other than the first.
     package func areKnown(in territory: String) -> Bool { counts[territory] != nil }
 
-    /// Returns the territory that opened the record which a territory means by this id. Nil if it means the first one.
+    /// Resolves the id for a territory, and returns the territory that opened the resulting record. Nil if it is the
+    /// first record.
     package func opener(of common: RecordID, for territory: String) -> String? { openers[common]?[territory] }
 
-    /// Returns the territories that opened the records beside the first one, ascending.
+    /// Returns the territories that opened the records other than the first one, ascending.
     package func openers(of common: RecordID) -> [String] { Set((openers[common] ?? [:]).values).sorted() }
 
-    /// Returns the territories that mean the record of this opener by a common id, ascending.
+    /// Returns the territories for which a shared id resolves to this opener's record, ascending.
     package func territories(meaning common: RecordID, openedBy opener: String) -> [String] {
         (openers[common] ?? [:]).filter { $0.value == opener }.keys.sorted()
     }
@@ -44,7 +46,7 @@ package struct SharedIDs: Hashable, Sendable {
         openers[common, default: [:]][territory] = opener
     }
 
-    /// Makes the id mean the first record again for a territory.
+    /// Makes the id resolve to the first record again for a territory.
     package mutating func remove(_ common: RecordID, for territory: String) {
         var left = openers[common] ?? [:]
         guard left.removeValue(forKey: territory) != nil else { return }

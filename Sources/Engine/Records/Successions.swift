@@ -1,4 +1,4 @@
-/// The successors of closed bodies. They register late documents from the regions of these bodies.
+/// The successors of closed offices. They register late documents from the regions of these offices.
 package struct Successions: Hashable, Sendable {
     private var successors: [String: String] = [:]
 
@@ -11,15 +11,15 @@ package struct Successions: Hashable, Sendable {
 
     package func successor(of closed: String) -> String? { successors[closed] }
 
-    /// Returns the closed bodies whose regions belong to this territory now. A successor can be closed, too.
+    /// Returns the closed offices whose regions belong to this territory now. A successor can be closed, too.
     package func regions(of territory: String) -> Set<String> {
         Set(successors.keys.filter { last($0) == territory })
     }
 
-    /// Returns true if this territory is or was a successor of the closed body. It can be closed itself by now.
+    /// Returns true if this territory is or was a successor of the closed office. It can be closed itself by now.
     package func hasSucceeded(_ territory: String, to closed: String) -> Bool {
         var body = closed
-        // The number of steps is limited, because acts can form a circle.
+        // The number of steps is limited, because orders can form a cycle.
         for _ in successors {
             guard let successor = successors[body] else { return false }
             if successor == territory { return true }
@@ -30,7 +30,7 @@ package struct Successions: Hashable, Sendable {
 
     private func last(_ closed: String) -> String {
         var territory = closed
-        // The number of steps is limited, because acts can form a circle.
+        // The number of steps is limited, because orders can form a cycle.
         for _ in successors { territory = successors[territory] ?? territory }
         return territory
     }

@@ -1,20 +1,20 @@
-/// An act of the centre about a territorial body: the body is opened, closed, gets another node, or a limit for its
-/// line.
+/// An order of the centre about a territorial office: the office is opened, closed, gets another node, or a bandwidth
+/// cap.
 package struct TerritoryAct: Hashable, Sendable {
     package enum Verb: UInt8, Hashable, Sendable, CaseIterable {
-        /// Opens a body before its node joins.
+        /// Opens an office before its node joins.
         case added = 1
-        /// Closes a body. The centre ignores its nodes, and its records go to the successor.
+        /// Closes an office. The centre ignores its nodes, and its records go to the successor.
         case retired = 2
-        /// Gives a body another node. The centre ignores its earlier nodes, or the one node that `name` names.
+        /// Gives an office another node. The centre ignores its earlier nodes, or the one node that `name` names.
         case reseated = 3
-        /// Transfers the next part of a closed body's records to its successor. The centre determines the records when
-        /// it applies the act.
+        /// Transfers the next part of a closed office's records to its successor. The centre determines the records
+        /// when it applies the order.
         case handed = 4
-        /// Limits the speed and the hours at which a body's data uses the line.
+        /// Limits the speed and the hours at which an office's data uses the link.
         case capped = 5
 
-        /// The name of the act in the journal.
+        /// The name of the order in the audit log.
         package var action: String {
             switch self {
             case .added: "territory.added"
@@ -28,9 +28,9 @@ package struct TerritoryAct: Hashable, Sendable {
 
     package var verb: Verb
     package var territory: String
-    /// The territory that gets the records of a closed body; empty if none does.
+    /// The territory that gets the records of a closed office; empty if none does.
     package var successor: String
-    /// The name of a new body. For `reseated`, from level 5 on: the only node to close; empty for all.
+    /// The name of a new office. For `reseated`, from level 5 on: the only node to close; empty for all.
     package var name: String
     /// The limit of `capped` in bytes per second; 0 for no limit.
     package var rate: UInt32
@@ -73,7 +73,7 @@ package struct RecordTransfer: Hashable, Sendable {
 }
 
 /// The territories that hold a record: those that opened or received it, without those that were released. Both are
-/// growing sets, so openings, transfers and releases can arrive in any order.
+/// grow-only sets, so openings, transfers and releases can arrive in any order.
 package struct RecordHolders: Hashable, Sendable {
     package struct Holder: Hashable, Sendable {
         package var dot: LogAddress

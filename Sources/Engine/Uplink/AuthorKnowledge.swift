@@ -1,6 +1,7 @@
 package import Vault
 
-/// The centre's data about the author of a hello. The role looks them up before the decision.
+/// The centre's state for the author (log writer) that a hello names. The centre role loads it before the hello is
+/// validated.
 package struct AuthorKnowledge: Hashable, Sendable {
     /// Territory of the author's seat.
     package var territory: String
@@ -19,7 +20,7 @@ package struct AuthorKnowledge: Hashable, Sendable {
     package var isConnected = false
     /// Reason why the author is closed; nil otherwise.
     package var closed: String?
-    /// Request for received numbers that must precede the welcome; nil if none is needed.
+    /// Request for the confirmed numbers that the node has received, sent before the welcome; nil if none is needed.
     package var recovered: RecoveryNotice?
     /// True if the downlink must wait, because the centre recovers confirmed numbers.
     package var downlinkWaits = false

@@ -1,25 +1,26 @@
-/// Measures how long entries have waited on a working line while the frontier stood still. Keep-alives show only that
-/// both ends run. The measure continues over short breaks, because a line can fail at every first batch.
+/// Measures how long entries have waited on a working link while the frontier did not advance. Keep-alives show only
+/// that both ends run. The measurement continues across short disconnections, because a link can fail at every first
+/// batch.
 package struct BacklogWatch: Hashable, Sendable {
     private var frontier: UInt64 = 0
     private var waitingSince: UInt64?
     private var notedAt: UInt64 = 0
     private var patience = BacklogWatch.patienceMilliseconds
 
-    /// Time without progress that a slow line or an election explains. A longer break starts the measure again.
+    /// Time without progress that a slow link or an election explains. A longer disconnection restarts the measurement.
     package static let patienceMilliseconds: UInt64 = 60_000
 
     package init() {}
 
     /// Notes the backlog and the frontier, as both ends know them at a keep-alive.
     ///
-    /// - Parameter now: milliseconds of a clock that never jumps.
+    /// - Parameter now: milliseconds of a monotonic clock.
     package mutating func note(
         backlog: UInt64, frontier: UInt64, cap: LineCap, now: UInt64, wallMilliseconds: UInt64
     ) {
         if frontier != self.frontier || now > notedAt + Self.patienceMilliseconds { waitingSince = nil }
         waitingSince = backlog > 0 && cap.isOpen(wallMilliseconds: wallMilliseconds) ? waitingSince ?? now : nil
-        // After a long entry, a capped line pauses until the entry's bytes are paid for.
+        // After a large entry, a capped link pauses until its bandwidth credit has recovered.
         let rate = UInt64(cap.bytesPerSecond)
         patience = Self.patienceMilliseconds + (rate == 0 ? 0 : UInt64(UplinkLimits.batchBytes) * 1_000 / rate)
         (self.frontier, notedAt) = (frontier, now)

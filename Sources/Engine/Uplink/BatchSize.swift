@@ -1,4 +1,4 @@
-/// Maximum bytes of the next batch on a line. The size follows the time until the other end acknowledges a batch.
+/// Maximum bytes of the next batch on a link. The size adapts to the acknowledgement latency.
 ///
 /// Each connection needs a new value. A batch counts only if all of it arrives, so a size from a good connection can
 /// keep a flapping link from delivering anything.

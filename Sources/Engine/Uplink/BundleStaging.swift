@@ -1,4 +1,5 @@
-/// Pieces of one author's log from bundles. They can arrive in any order, and wait until the frontier reaches them.
+/// Pieces of one author's log from bundles (files for offline transfer). They can arrive in any order, and wait until
+/// the frontier reaches them.
 ///
 /// 1. A piece that ends at or before the frontier is dropped.
 /// 2. A piece that continues the frontier and ends after it is taken. If there are several, the one that ends last is

@@ -1,6 +1,6 @@
 package import Vault
 
-/// Batch of one author's log from a bundle. The type checks only the chain. The shell has checked the signature and the
+/// Batch of one author's log from a bundle. The type checks only the chain. The host has checked the signature and the
 /// recipient.
 package struct BundledBatch: Hashable, Sendable {
     package var author: UInt32
@@ -76,7 +76,7 @@ package enum CarriedFrontier: Hashable, Sendable {
         }
     }
 
-    /// Returns the refusal with which a line would end after this comparison; nil if the logs agree.
+    /// Returns the refusal with which an online session would end after this comparison; nil if the logs agree.
     package func refusal(at frontier: UInt64, last: UInt64) -> Refusal? {
         switch self {
         case .agrees: nil

@@ -1,13 +1,13 @@
-/// Decides which address of the centre a territory dials next, and when a line is not worth its bytes.
+/// Decides which address of the centre a territory dials next, and when to back off to save bandwidth.
 ///
 /// 1. A *round* dials each current address once, until the leader answers. Former addresses follow only if no node of
-///    the centre has answered. Addresses that ran into a time limit come last, because the next dial can, too.
+///    the centre has answered. Addresses that timed out come last, because the next dial can, too.
 /// 2. If a follower names the leader, two routes lead there: the leader's address, and a relay through the follower.
-///    The direct route comes first, unless a session on it has delivered nothing. After a time limit, it gets only a
-///    short time.
+///    The direct route comes first, unless a session on it has delivered nothing. After a timeout, it gets a shorter
+///    time limit.
 /// 3. While nodes answer but none leads, a few rounds follow quickly, because an election takes about a second.
-/// 4. Dials and sessions that deliver nothing cost bytes. The longer that lasts, the longer the pauses, until the line
-///    costs about as much as an idle one. Dials also keep to the cap.
+/// 4. Dials and sessions that deliver nothing cost bytes. The longer that lasts, the longer the pauses, until the link
+///    costs about as much as an idle one. Dials also respect the bandwidth cap.
 package struct DialPlan: Sendable {
     /// Addresses of the centre, each list in its preferred order.
     package struct Addresses: Hashable, Sendable {
@@ -47,7 +47,7 @@ package struct DialPlan: Sendable {
         case renewed
         /// The dial has failed at once.
         case failed
-        /// The dial has run into a time limit.
+        /// The dial timed out.
         case timedOut
     }
 
@@ -67,7 +67,8 @@ package struct DialPlan: Sendable {
         var hasRenewed = false
     }
 
-    /// Most dials in a round, and most routes in each list. Other nodes name addresses, so their number needs a limit.
+    /// Maximum number of dials in a round, and of routes in each list. Other nodes name addresses, so their number
+    /// needs a limit.
     private static let routesMax = 64
 
     private var addresses = Addresses(current: [])
@@ -77,7 +78,7 @@ package struct DialPlan: Sendable {
     /// Route of the last session, until the next round.
     private var lastLine: Route?
     private var connectedAt: UInt64 = 0
-    /// Routes whose last dial or session ended by a time limit, the oldest first.
+    /// Routes whose last dial or session timed out, the oldest first.
     private var slow: [Route] = []
     /// Routes on which a session stayed open and delivered nothing, the oldest first.
     private var mute: [Route] = []
@@ -99,7 +100,7 @@ package struct DialPlan: Sendable {
             return .pause(pause...pause + pause / 4)
         }
         round = Round(waiting: ordered(known.current), former: ordered(known.former))
-        // A session can end because its line has begun to lose all bytes in one direction.
+        // A session can end because its link has begun to lose all bytes in one direction.
         if let first = round?.waiting.first, first.route == lastLine, known.current.count > 1 {
             round?.waiting[0].isHurried = true
         }
@@ -114,7 +115,7 @@ package struct DialPlan: Sendable {
         switch (outcome, route) {
         case (.follows(let leader, let relays), .direct(let follower)):
             round?.hasAnswer = true
-            // The next round comes soon and may find the leader, so no dead machine delays it.
+            // The next round comes soon and may find the leader, so routes that timed out are skipped in this round.
             if quickRounds < UplinkLimits.quickRounds { round?.waiting.removeAll { [slow] in slow.contains($0.route) } }
             let calls = leader.map { routes(to: $0, through: relays ? follower : nil) } ?? []
             round?.waiting.insert(contentsOf: calls, at: 0)
@@ -185,8 +186,8 @@ package struct DialPlan: Sendable {
     }
 }
 
-/// Delays dials by the bytes that earlier ones have wasted. A dial that reaches no program costs no bytes of TCP, so a
-/// line that was down is used within seconds of its return.
+/// Backs off in proportion to the bytes that earlier dials wasted. A dial that reaches no process sends no TCP payload,
+/// so a link that was down is used within seconds of its recovery.
 private struct DialThrift: Sendable {
     /// Limit for the bytes of a session that count as its handshake. `CapMeter` has paced the rest.
     private static let handshakeBytesMax = 8_192
@@ -214,14 +215,14 @@ private struct DialThrift: Sendable {
         let received = UInt64(max(0, total.received - judged.received))
         guard sent + received > 0 else { return forget() }
         let begun = since ?? now
-        // The return of the centre is noticed within an eighth of the time for which it was away.
+        // The centre's recovery is detected within an eighth of the outage's duration.
         let idle = min((now - begun) / 8, (sent + received) * 1_000 / UplinkLimits.idleBytesPerSecond)
         (judged, since) = (total, begun)
         notBefore = now + max(min(idle, UplinkLimits.longestPause), Self.milliseconds(for: sent + received, cap))
     }
 
-    /// Returns the time in which the cap pays for the bytes of both directions, plus a quarter. A handshake is a
-    /// burst that cannot be slowed, so without this margin short periods would exceed the cap.
+    /// Returns the time that the cap requires for the bytes of both directions, plus a quarter. A handshake is a burst
+    /// that cannot be slowed, so without this margin short periods would exceed the cap.
     private static func milliseconds(for bytes: UInt64, _ cap: LineCap) -> UInt64 {
         cap.bytesPerSecond == 0 ? 0 : bytes * 1_250 / UInt64(cap.bytesPerSecond)
     }

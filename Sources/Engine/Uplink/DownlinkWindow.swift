@@ -23,7 +23,7 @@ struct DownlinkWindow: Sendable {
     /// Notes the bytes that the socket has sent in this session.
     mutating func count(sent total: Int) { meter.count(total: total, isSettled: underWay.isEmpty) }
 
-    /// Notes the time, and continues what the cap has delayed.
+    /// Advances the clock, and resumes sending if the bandwidth cap had delayed it.
     mutating func pass(now: UInt64, wallMilliseconds: UInt64) -> [UplinkReceiver.Action] {
         meter.pass(now: now, wallMilliseconds: wallMilliseconds)
         return next()
@@ -65,6 +65,6 @@ struct DownlinkWindow: Sendable {
         return true
     }
 
-    /// Maximum number of batches in flight. More would only delay later messages on a slow line.
+    /// Maximum number of batches in flight. More would only delay later messages on a slow link.
     private static let batchesUnderWay = 4
 }

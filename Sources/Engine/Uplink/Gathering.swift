@@ -31,8 +31,8 @@ package struct ReceivedNumbers: Hashable, Sendable {
     package var items: [[UInt8]]
     /// True in the last message of the report.
     package var isLast: Bool
-    /// True if another node of the author's territory has sent the report. The centre sets this. It then stops waiting
-    /// for the author's own node, and still asks that node if it returns.
+    /// True if a partner (another node of the author's territory) has sent the report. The centre sets this. It then
+    /// stops waiting for the author's own node, and still asks that node if it returns.
     package var isByPartner = false
 
     package init(author: UInt32, through: UInt64, items: [[UInt8]], isLast: Bool) {

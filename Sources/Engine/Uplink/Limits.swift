@@ -6,18 +6,18 @@ package enum UplinkLimits {
     /// A larger batch would need several times its size in memory at the centre, where it is received, proposed,
     /// prepared and applied.
     package static let batchBytes = 1 << 20
-    /// Minimum size of a batch on a slow line: two seconds at 64 kbit/s.
+    /// Minimum size of a batch on a slow link: two seconds at 64 kbit/s.
     package static let leastBatchBytes = 16 << 10
-    /// Size of the first batch of a session, when the speed of the line is unknown.
+    /// Size of the first batch of a session, when the speed of the link is unknown.
     package static let firstBatchBytes = 32 << 10
     /// Maximum number of entries in one batch. Their digests take about 20 ms.
     package static let batchEntries = 16_384
-    /// Maximum number of batches in flight: one on the line, one being applied, and one that keeps the line busy. More
-    /// would only wait in front of a slow line and delay all other messages.
+    /// Maximum number of batches in flight: one in transit, one being applied, and one that keeps the link busy. More
+    /// would only wait in front of a slow link and delay all other messages.
     package static let batchesUnderWay = 3
     /// Maximum bytes of entries in flight from one territory.
     package static let windowBytes: UInt32 = 3 << 20
-    /// Minimum of that window if many lines share the centre's memory: two seconds at 1 Mbit/s.
+    /// Minimum of that window if many links share the centre's memory: two seconds at 1 Mbit/s.
     package static let leastWindowBytes: UInt32 = 256 << 10
     /// Maximum bytes of downlink items in flight to one territory.
     package static let downlinkWindowBytes = 2 << 20
@@ -34,12 +34,12 @@ package enum UplinkLimits {
     package static let noDownlink: UInt64 = .max
     /// Maximum backlog that is accepted: more than a log can have. A damaged value must not overflow a sum.
     package static let backlog: UInt64 = 1 << 40
-    /// Size of a pass in bytes.
+    /// Size of a session token in bytes.
     package static let passBytes = 16
     /// Time to an acknowledgement below which the next batches are twice as large.
     package static let quickMilliseconds: UInt64 = 1_000
-    /// Time to an acknowledgement above which the next batches are half as large. So a batch takes about two seconds of
-    /// the line.
+    /// Time to an acknowledgement above which the next batches are half as large. So a batch takes about two seconds to
+    /// transmit.
     package static let slowMilliseconds: UInt64 = 4_000
     /// Time after which a keep-alive is sent.
     package static let keepAliveMilliseconds: UInt64 = 3_000
@@ -52,7 +52,7 @@ package enum UplinkLimits {
     package static let quickPause: ClosedRange<UInt64> = 100...150
     /// Time limit for each phase of a dial if another route is ready.
     package static let hurriedMilliseconds: UInt64 = 1_000
-    /// Cost of an idle line. Dials that deliver nothing approach it.
+    /// Bandwidth of an idle connection. Unsuccessful dials back off towards this rate.
     package static let idleBytesPerSecond: UInt64 = 25
     /// Longest pause after such dials, unless the cap demands more.
     package static let longestPause: UInt64 = 300_000

@@ -1,6 +1,6 @@
-/// Limit for data on a territory's line, by bytes and by time of day. It is set at the centre and applies at both ends.
-/// Control messages (hello, frontiers, keep-alives, queries) are never delayed, because they are small and callers wait
-/// for them. Their bytes count all the same, as do handshakes, so data wait longer.
+/// Bandwidth cap for data on a territory's link: a rate and a daily time window. It is set at the centre and applies at
+/// both ends. Control messages (hello, frontiers, keep-alives, queries) are never delayed, because they are small and
+/// callers wait for them. Their bytes count all the same, as do handshakes, so data wait longer.
 package struct LineCap: Hashable, Sendable {
     /// Maximum bytes per second and direction; 0 means no limit. Data count with their size before compression.
     package var bytesPerSecond: UInt32
@@ -33,16 +33,16 @@ package struct LineCap: Hashable, Sendable {
     }
 }
 
-/// Applies a cap at one end of a session. Credit grows with time. A single batch may exceed the credit, so that a large
-/// batch can be sent at all. Later batches wait until the credit is positive again.
+/// Token bucket that enforces a bandwidth cap at one end of a session. Credit grows with time. A single batch may
+/// exceed the credit, so that a large batch can be sent at all. Later batches wait until the credit is positive again.
 struct CapMeter: Sendable {
     private(set) var cap = LineCap.none
     private var credit: Int64 = 0
     private var filledAt: UInt64?
     private var isOpen = true
-    /// Bytes of data that are paid for, and that no count of the socket has included yet.
+    /// Data bytes that were charged to the credit, but that the socket's byte counter has not included yet.
     private var prepaid = 0
-    /// Last count of the socket.
+    /// Last value of the socket's byte counter.
     private var counted = 0
 
     mutating func set(_ cap: LineCap) {
@@ -77,11 +77,12 @@ struct CapMeter: Sendable {
         prepaid += bytes
     }
 
-    /// Charges the bytes on the line that were not data: handshakes, headers, control messages and answers.
+    /// Charges the bytes on the link that were not data: handshakes, headers, control messages and answers.
     ///
     /// - Parameters:
     ///   - total: bytes that this end has passed to its sockets since the meter was created.
-    ///   - isSettled: true if no data are in flight. What compression has saved then pays for nothing later.
+    ///   - isSettled: true if no data are in flight. Bytes saved by compression are then no longer credited to later
+    ///     traffic.
     mutating func count(total: Int, isSettled: Bool) {
         let bytes = max(0, total - counted)
         counted = max(counted, total)

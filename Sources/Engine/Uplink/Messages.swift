@@ -28,12 +28,12 @@ package enum UplinkMessage: Hashable, Sendable {
     /// Request for entries of a former log, answered by `former`. The next request waits for the answer.
     case formerAsked(FormerLogRequest)
     case former(Batch)
-    /// Sent once before the welcome, after the centre was recovered with loss. One or more `told` answer it.
+    /// Sent once before the welcome, after the centre was recovered with loss. One or more `told` messages answer it.
     case recovered(RecoveryNotice)
     case told(ReceivedNumbers)
     /// The other logs of the territory, from level 5 on. Sent before the welcome if there are any, and after changes.
     case logs([TerritoryLog])
-    /// The node's copies of those logs. Sent after the first `logs`, and after changes.
+    /// The node's replicas of those logs. Sent after the first `logs`, and after changes.
     case copies([LogCopy])
     /// Entries of another log of the territory, whose own node is absent. `logs` answers.
     case carried(BundledBatch)
@@ -46,7 +46,7 @@ package struct Hello: Hashable, Sendable {
     package var author: UInt32
     package var last: UInt64
     package var digest: Digest
-    /// Pass from the last welcome; empty in the first hello.
+    /// Session token from the last welcome; empty in the first hello.
     package var pass: [UInt8]
     /// Last stored downlink position. `UplinkLimits.noDownlink` if the node cannot store downlink items yet.
     package var downlink: UInt64
@@ -70,7 +70,7 @@ package struct Hello: Hashable, Sendable {
     }
 }
 
-/// The centre's answer to a hello, with its frontier and the pass for the next hello.
+/// The centre's answer to a hello, with its frontier and the session token for the next hello.
 package struct Welcome: Hashable, Sendable {
     package var frontier: Frontier
     package var pass: [UInt8]
@@ -109,8 +109,8 @@ package struct Refusal: Hashable, Sendable, Error {
         case behind = 5
         /// Both logs have the same index with different digests.
         case diverged = 6
-        /// The pass is neither the last one nor an unused last one's predecessor, so a second copy of the directory is
-        /// in use.
+        /// The session token is stale, so a second copy of the data directory is in use. Only the latest token is
+        /// valid, or its predecessor while the latest is unused.
         case cloned = 7
         case badBatch = 8
         case notLeader = 9

@@ -1,14 +1,15 @@
-/// Passes of one author, as the centre stores them (design, "Link").
+/// Session tokens (*passes*) of one author, which the centre stores to detect cloned data directories (design, "Link").
 ///
-/// 1. At each accepted hello, the centre draws a new pass and stores it before the welcome leaves.
-/// 2. A hello with the latest pass is accepted. A hello with the one before is accepted only while the latest is
+/// 1. At each accepted hello, the centre generates a new token and stores it before the welcome is sent.
+/// 2. A hello with the latest token is accepted. A hello with the one before is accepted only while the latest is
 ///    unused, because the welcome with the latest may have been lost.
-/// 3. The latest pass counts as used after the next message, because the territory stores the pass before it sends one.
-///    Questions and reports of received numbers do not count: the territory can send them before the welcome arrives.
-/// 4. Any other pass comes from a second copy of the directory, which is refused.
+/// 3. The latest token counts as used after the next message, because the territory stores the token before it sends
+///    one. Queries and reports of received numbers do not count: the territory can send them before the welcome
+///    arrives.
+/// 4. Any other token comes from a second copy of the directory, which is refused.
 package struct PassRecord: Hashable, Sendable {
     package var current: [UInt8]
-    /// Pass of the hello at which the current one was drawn; empty at the first hello.
+    /// Token in the hello for which the current token was issued; empty at the first hello.
     package var previous: [UInt8]
     package var isCurrentUsed: Bool
 
@@ -18,8 +19,8 @@ package struct PassRecord: Hashable, Sendable {
         self.isCurrentUsed = isCurrentUsed
     }
 
-    /// Returns the record after an accepted hello with the pass `shown`, for which the pass `drawn` was drawn. Nil if
-    /// the hello must be refused.
+    /// Returns the record after accepting a hello that presents the token `shown`; `drawn` is the new token. Nil if the
+    /// hello must be refused.
     package static func admit(_ record: PassRecord?, shown: [UInt8], drawn: [UInt8]) -> PassRecord? {
         precondition(drawn.count == UplinkLimits.passBytes, "a pass has \(UplinkLimits.passBytes) bytes")
         guard let record else {

@@ -1,7 +1,7 @@
 package import Vault
 
-/// Request for a new seat, because the node's log cannot continue (design, "Lost data"). It replaces the
-/// hello, or follows during a session. A repeated request with the same seed gets the same author.
+/// Request for a new seat (writer identity), because the node's log cannot continue (design, "Lost data"). It replaces
+/// the hello, or follows during a session. A repeated request with the same seed gets the same author.
 package struct Reseat: Hashable, Sendable {
     /// Reason why the log cannot continue.
     package enum Cause: UInt8, Hashable, Sendable, CaseIterable {
@@ -18,8 +18,8 @@ package struct Reseat: Hashable, Sendable {
     /// Seed of the new author's key tree.
     package var treeSeed: Secret
     package var wallMilliseconds: UInt64
-    /// Latest pass of the node. If it is also the latest at the centre, an open session of this author belongs to this
-    /// node, not to a copy.
+    /// Latest session token of the node. If it is also the latest at the centre, an open session of this author belongs
+    /// to this node, not to a copy.
     package var pass: [UInt8]
 
     package init(
@@ -46,7 +46,7 @@ package struct Reseated: Hashable, Sendable {
     /// Keys of the former logs, without those of destroyed blocks.
     package var keys: [Key] = []
 
-    /// Largest number of keys. Their 250 KB must pass a slow line before the node gives up its request.
+    /// Maximum number of keys. Their 250 KB must cross a slow link before the node's request times out.
     package static let keysMost = 5_000
 
     /// Node of an author's key tree.

@@ -1,18 +1,18 @@
 /// Hello or request for a new seat that waits, because another session of the same log is open.
 ///
-/// Every copy of a directory contains the pass, so the pass cannot tell a node that has lost its line from a copy. The
-/// open session decides. If it ends, the claim is judged again. If it lives on, the claim comes from a copy. In neither
-/// case does the claim end that session.
+/// Every copy of a directory contains the session token, so the token cannot distinguish a reconnecting node from a
+/// clone. The open session decides. If it ends, the claim is validated again. If it stays alive, the claim comes from a
+/// clone. In neither case does the claim end that session.
 package struct SeatClaim: Hashable, Sendable {
     package var author: UInt32
     var sign: LifeSign
 
-    /// Time after the claim in which a message of the open session may have been under way already.
+    /// Period after the claim in which an arriving message of the open session may have been sent before the claim.
     private static let overtakingMilliseconds: UInt64 = 1_000
 
-    /// True if a keep-alive of the open session proves that two nodes run. A node sends nothing on a line that it has
-    /// left, so the keep-alive must be later than the claim, by the senders' clocks and by its arrival. A copy with a
-    /// fast clock is not detected. It waits until its own line times out.
+    /// True if a keep-alive of the open session proves that two nodes run. A node sends nothing on a connection that it
+    /// has abandoned, so the keep-alive must be later than the claim, by the senders' clocks and by its arrival. A
+    /// clone with a fast clock is not detected. It waits until its own connection times out.
     func isRefuted(by keepAlive: LifeSign) -> Bool {
         keepAlive.sentWall > sign.sentWall && keepAlive.arrived >= sign.arrived + Self.overtakingMilliseconds
     }
@@ -25,7 +25,7 @@ struct LifeSign: Hashable, Sendable {
 }
 
 extension Refusal {
-    /// Refusal for a node whose log has a living session.
+    /// Refusal for a node whose log has a live session.
     package static let copyOfConnected = Refusal(
         code: .cloned,
         reason: """

@@ -3,9 +3,9 @@ package import Vault
 /// The centre's end of one session with one territory.
 ///
 /// 1. The first message must be a hello or a request for a new seat. The hello is compared with the centre's data:
-///    cluster, version, author, territory in the certificate, digests at the end of the shorter log, and pass.
-/// 2. Each batch must continue the one before by its digest. It is then *staged*, which means that the role proposes
-///    it. The territory gets no answer yet.
+///    cluster, version, author, territory in the certificate, digests at the end of the shorter log, and session token.
+/// 2. Each batch must continue the one before by its digest. It is then *staged*, which means that the centre role
+///    proposes it. The territory gets no answer yet.
 /// 3. Only `applied` advances the frontier that the territory receives. The role calls it when the entries are applied
 ///    and on a quorum.
 /// 4. The downlink continues after the position that the territory has acknowledged, and has its own window.
@@ -27,9 +27,9 @@ package struct UplinkReceiver: Sendable {
         case sendNotice(RecoveryNotice)
         /// Propose this report of received numbers.
         case numbersReported(ReceivedNumbers)
-        /// Store the author's passes on a quorum, then send the welcome.
+        /// Store the author's session tokens on a quorum, then send the welcome.
         case welcome(Welcome, storing: PassRecord)
-        /// The node has used the latest pass. Store that; the commit needs no sync.
+        /// The node has used the latest session token. Store that; the commit needs no sync.
         case passUsed(PassRecord)
         /// Propose this batch.
         case stage(Batch, ChainDigests)
@@ -42,13 +42,14 @@ package struct UplinkReceiver: Sendable {
         case question(number: UInt64, bytes: [UInt8])
         /// Assign a new seat to the node, or call `refuseSeat`.
         case reseat(Reseat)
-        /// Call `resume` if the other session of the claim's log has ended. Refuse the node if that session lives on.
+        /// Call `resume` if the other session of the claim's log has ended. Refuse the node if that session stays
+        /// alive.
         case waits(SeatClaim)
         /// Read entries of a former log of the same territory, and call `formerRead`.
         case readFormer(FormerLogRequest)
         /// The node's report on its copies of the territory's other logs.
         case copies([LogCopy])
-        /// Judge and propose these entries of another log of the territory.
+        /// Validate and propose these entries of another log of the territory.
         case carried(BundledBatch)
         /// Show the refusal to the operator. `close` follows.
         case refused(Refusal)
@@ -92,7 +93,8 @@ package struct UplinkReceiver: Sendable {
 
     // MARK: Hello
 
-    /// Accepts or refuses the hello. `drawn` is a new random pass. `knowledge` is nil if the centre has no such author.
+    /// Accepts or refuses the hello. `drawn` is a new random session token. `knowledge` is nil if the centre has no
+    /// such author.
     package mutating func judge(
         _ knowledge: AuthorKnowledge?, drawn: [UInt8], wallMilliseconds: UInt64, now: UInt64
     ) -> [Action] {
@@ -105,11 +107,11 @@ package struct UplinkReceiver: Sendable {
                 the new one starts, run `esep node adopt` for it, to copy the entries that only this node has
                 """)
         }
-        // A closed node needs no other seat, even if a new node of its body has one.
+        // A closed node needs no other seat, even if a new node of its office has one.
         if let closed = knowledge.closed, knowledge.territory == territory { return refuse(.retired, closed) }
         if let successor = knowledge.successor, knowledge.territory == territory {
-            // The node can have ended before it stored its new seat. Its repeated request gets the same seat, and that
-            // of a copy gets none.
+            // The node may have crashed before storing its new seat. Its retry gets the same seat; a clone's request
+            // gets none.
             guard knowledge.isSuccessorInUse else {
                 return refuse(
                     .behind,
@@ -197,7 +199,7 @@ package struct UplinkReceiver: Sendable {
         }
     }
 
-    /// True if this session has proved that the claim comes from another node than its own.
+    /// True if this session has proved that the claim comes from a different node.
     package func refutes(_ claim: SeatClaim) -> Bool { lastKeepAlive.map(claim.isRefuted) ?? false }
 
     /// Refuses the request for a new seat.
@@ -272,7 +274,7 @@ package struct UplinkReceiver: Sendable {
         return [.send(.refused(refusal)), .refused(refusal), .close(reason: reason)]
     }
 
-    /// Notes that part of a message has arrived. On a slow line a long message may take longer than the timeout.
+    /// Notes that part of a message has arrived. On a slow link a long message may take longer than the timeout.
     package mutating func partialMessage(now: UInt64) {
         lastHeard = now
     }
@@ -303,7 +305,7 @@ package struct UplinkReceiver: Sendable {
             heldRequest = ask
             return usePass() + readFormer()
         case (.streaming, .told(let told)):
-            // The node can send a report or a question before the welcome arrives, so neither uses the pass.
+            // The node can send a report or a query before the welcome arrives, so neither marks the token as used.
             return [.numbersReported(told)]
         case (.streaming, .batch(let batch)):
             return usePass() + received(batch, digests)
@@ -320,7 +322,7 @@ package struct UplinkReceiver: Sendable {
             state = .refused(refusal)
             return [.refused(refusal), .close(reason: refusal.reason)]
         case (.reseating, .carried):
-            // The request has overtaken these entries on the line.
+            // The request has overtaken these entries on the link.
             return []
         case (.awaitingHello, _), (.judging, _), (.reseating, _), (.streaming, _):
             return refuse(.badMessage, "the node sent a message that is not allowed at this point")

@@ -2,7 +2,7 @@ import Vault
 
 /// The territory's end of a link. It decides which range of the log to send, and when.
 ///
-/// 1. The hello contains the last durable entry of the log with its digest, and the pass.
+/// 1. The hello contains the last durable entry of the log with its digest, and the session token.
 /// 2. The welcome contains the centre's frontier. Both logs are compared at the end of the shorter one. If the digests
 ///    differ, the logs have diverged. If the centre has more entries, this node is behind. In both cases nothing is
 ///    sent.
@@ -10,15 +10,15 @@ import Vault
 ///    centre's window. The first one starts after the frontier, so no acknowledged entry is ever sent again.
 /// 4. A new frontier frees the window. Only the frontier proves that the centre has stored entries.
 ///
-/// Actions leave only after the turn that caused them is durable. So no batch leaves before the pass of its session is
-/// stored, and no range is read before it is committed.
+/// Actions are executed only after the event-loop iteration that caused them is durable. So no batch is sent before the
+/// session token of its session is stored, and no range is read before it is committed.
 package struct UplinkSender: Sendable {
     package enum State: Hashable, Sendable {
         case disconnected
         case helloSent
         /// The node has requested a new seat, because its log cannot continue.
         case reseating
-        /// The welcome has arrived. The own digest at the centre's frontier is being read.
+        /// The welcome has arrived. This log's digest at the centre's frontier is being read.
         case comparing(Frontier)
         case streaming
         case refused(Refusal)
@@ -28,7 +28,7 @@ package struct UplinkSender: Sendable {
         case send(UplinkMessage)
         case readLog(first: UInt64, maximumBytes: Int)
         case readDigest(UInt64)
-        /// Store this pass for the next hello.
+        /// Store this session token for the next hello.
         case keepPass([UInt8])
         /// The centre has stored all entries up to here.
         case acknowledged(Frontier)
@@ -116,18 +116,18 @@ package struct UplinkSender: Sendable {
     /// Number of entries that the centre has not acknowledged.
     package var backlog: UInt64 { held.index - min(acknowledged.index, held.index) }
 
-    /// Seconds for which entries have waited on this line without progress; nil if they arrive, and without a line.
+    /// Seconds for which entries have waited on this link without progress; nil if they arrive, and while offline.
     package var stalledSeconds: UInt64? {
         guard case .streaming = state else { return nil }
         return watch.stalledSeconds(at: acknowledged.index)
     }
 
-    /// Limit for data on the line. The value survives the end of a session.
+    /// Limit for data on the link. The value survives the end of a session.
     package var cap: LineCap { meter.cap }
 
     // MARK: Connection
 
-    /// Starts a session with a hello. `now` comes from a clock in milliseconds that never jumps.
+    /// Starts a session with a hello. `now` comes from a monotonic clock in milliseconds.
     package mutating func connected(_ hello: Hello, now: UInt64) -> [Action] {
         forgetSession()
         state = .helloSent
@@ -181,7 +181,7 @@ package struct UplinkSender: Sendable {
         return next()
     }
 
-    /// Sets the limit for data on the line, as received from the centre.
+    /// Sets the limit for data on the link, as received from the centre.
     package mutating func capped(_ cap: LineCap, now: UInt64, wallMilliseconds: UInt64) {
         meter.set(cap)
         meter.pass(now: now, wallMilliseconds: wallMilliseconds)
@@ -193,7 +193,7 @@ package struct UplinkSender: Sendable {
     /// Bytes of another log's entries that the next batch may have; nil while the cap allows none.
     package var roomForCarried: Int? { meter.mayGo ? meter.batchBytes(batchSize.bytes) : nil }
 
-    /// Charges entries of another log to the line's cap.
+    /// Charges entries of another log to the link's cap.
     package mutating func spend(carried bytes: Int) { meter.spend(bytes) }
 
     /// Adapts the size of batches to the time that the centre took to acknowledge entries of another log.
@@ -241,7 +241,7 @@ package struct UplinkSender: Sendable {
         .send(.keepAlive(wallMilliseconds: wallMilliseconds, backlog: backlog, isRestoring: isRestoring))
     }
 
-    /// Notes that part of a message has arrived. On a slow line a long message may take longer than the timeout.
+    /// Notes that part of a message has arrived. On a slow link a long message may take longer than the timeout.
     package mutating func partialMessage(now: UInt64) {
         lastHeard = now
     }
@@ -353,7 +353,7 @@ package struct UplinkSender: Sendable {
         acknowledged = frontier
         hasDelivered = backlog == 0
         logRefusal = welcomeRefusal ?? logRefusal
-        // This message leaves after the pass is stored, so it proves to the centre that the pass arrived.
+        // This message is sent after the session token is stored, so it proves to the centre that the token arrived.
         let word = keepAlive(helloWall)
         defer { unread = [] }
         return [.acknowledged(frontier), word] + unread.map { .downlink($0) } + next()
@@ -439,7 +439,7 @@ package struct UplinkSender: Sendable {
         let room = windowBytes - underWayBytes
         let hasRoom = underWay.count < UplinkLimits.batchesUnderWay && room >= min(batchSize.bytes, windowBytes / 4)
         guard underWay.isEmpty || hasRoom else {
-            // No frontier follows for batches before an early one, so the window would stay full for ever.
+            // The centre acknowledges no batches below `earlyFrontier`, so the window would stay full forever.
             guard let early = earlyFrontier.take() else { return [] }
             hasDelivered = true
             return [.close(reason: "the centre has entries up to \(early.index) already: reconnecting to skip them")]

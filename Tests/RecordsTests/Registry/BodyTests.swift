@@ -2,7 +2,7 @@ import Basics
 import Records
 import Testing
 
-/// Rules by which bodies are opened, closed and succeeded.
+/// Rules by which offices are opened, closed and succeeded.
 struct BodyTests {
     /// KZ-75 and KZ-10 have nodes, KZ-61 was only added, KZ-47 is closed, and KZ-99 is unknown.
     private let registry = Registry(

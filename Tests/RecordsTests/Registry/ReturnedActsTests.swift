@@ -17,7 +17,7 @@ struct ReturnedActsTests {
         Decision.Act(number: number, date: Day(20_500), basis: "claim 1", officer: "officer:a")
     }
 
-    /// Decides lost acts again, as the leader does. Returns the codes of refusals.
+    /// Replays lost orders, as the leader does. Returns the codes of refusals.
     private static func bring(
         _ lost: [(act: PersonalAct, paper: Decision.Act)], back register: inout PersonalRegister
     ) -> [String] {
@@ -60,7 +60,7 @@ struct ReturnedActsTests {
         #expect(register.matters[2]?.state == .destroyed && register.matters[2]?.parts == Self.parts(1))
     }
 
-    /// The second matter has the same data and the same act as the first one, which was ended.
+    /// The second restriction case has the same data and the same order as the first one, which was ended.
     @Test func aRepeatedBlockIsAMatterOfItsOwn() {
         let block = Self.paper("1")
         let lost = [

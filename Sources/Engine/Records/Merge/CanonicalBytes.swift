@@ -12,8 +12,8 @@ package import Basics
 // Integers are big-endian. The arrays are ascending, so equal states have equal bytes.
 
 extension RecordState {
-    /// Returns the canonical bytes of the state. `including` selects fields: nodes compare only unsealed fields,
-    /// because not every node can open the sealed ones. Sources and replaced dots are always included.
+    /// Returns the canonical bytes of the state. `including` selects fields: nodes compare only unencrypted fields,
+    /// because not every node can decrypt the encrypted ones. Sources and replaced dots are always included.
     package func canonicalBytes(including: (FieldNumber) -> Bool = { _ in true }) -> [UInt8] {
         var bytes: [UInt8] = []
         bytes.appendBigEndian(UInt32(sources.count))

@@ -2,7 +2,7 @@ package import Basics
 
 /// A change that a correction makes to the record that its author saw.
 package enum Change: Hashable, Sendable {
-    /// Sets the value of a field that is no set; nil removes the value. This also resolves a discrepancy.
+    /// Sets the value of a field that is not a set; nil removes the value. This also resolves a discrepancy.
     case set(FieldNumber, Value?)
     /// Adds an element to a set.
     case add(FieldNumber, Value)
@@ -45,7 +45,7 @@ extension RecordView {
             let place = UInt16(writes.count)
             switch change {
             case .set(let field, nil) where self[field] == nil:
-                // The author's version must lose the value, too. Otherwise stating it again would count as a repeat.
+                // The author's version must lose the value, too. Otherwise stating it again would count as a retry.
                 guard let own = previous[field], !own.isEmpty else { continue }
                 writes.append(Write(field: field, place: place, value: nil, replaces: own.map(\.dot).sorted()))
             case .set(let field, let value):

@@ -4,7 +4,7 @@
 /// An entry names only dots that its author saw. So after the move it replaces no more than before. A value that
 /// arrived from elsewhere in the meantime becomes a discrepancy.
 package struct Rebase: Hashable, Sendable {
-    /// New addresses by old addresses, for all entries that were set aside together.
+    /// New addresses by old addresses, for all entries that were quarantined together.
     package var places: [LogAddress: LogAddress]
 
     package init(places: [LogAddress: LogAddress]) {

@@ -110,15 +110,16 @@ extension [RecordMerge.Document] {
 }
 
 extension Dot {
-    /// Place that no value has. A correction replaces it in the opening to state that it only cleans texts, or has no
-    /// effect.
+    /// Sentinel place, used by no value. A correction replaces it in the opening entry to state that it only cleans
+    /// texts, or has no effect.
     package static let placeOfCleaning = UInt16.max - 1
-    /// Place that no value has. An amendment replaces it in an entry to state that its author saw the entry.
+    /// Sentinel place, used by no value. An amendment replaces it in an entry to state that its author saw the entry.
     package static let placeOfSeen = UInt16.max - 2
-    /// Place that no value has. A correction replaces it in the opening or last statement to say that it writes the
-    /// whole content of a field. Two concurrent statements replace the same dot, so they conflict if they differ.
+    /// Sentinel place, used by no value. A correction replaces it in the opening or last statement to mark itself as a
+    /// *statement*: a write of the whole content of a field. Two concurrent statements replace the same dot, so they
+    /// conflict if they differ.
     package static let placeOfStatement = UInt16.max - 3
-    /// Place that such a statement also replaces, from level 7 on, if its sender did not know the list that it
+    /// Sentinel place that such a statement also replaces, from level 7 on, if its sender did not know the list that it
     /// overwrites. That list stays as the candidate of a conflict.
     package static let placeOfOverwriting = UInt16.max - 4
 }

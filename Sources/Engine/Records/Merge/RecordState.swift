@@ -1,6 +1,6 @@
 package import Basics
 
-/// The known data of one record: a join-semilattice of three growing sets (design, "Merge").
+/// The known data of one record: a join-semilattice of three grow-only sets (design, "Merge").
 ///
 /// 1. Written values are triples (dot, field, value).
 /// 2. Replaced values are a set of dots.
@@ -40,9 +40,10 @@ package struct RecordState: Hashable, Sendable {
 
     package var isEmpty: Bool { sources.isEmpty }
 
-    /// Applies one document entry with the writes from its opened blocks.
+    /// Applies one document entry with the writes from its decrypted blocks.
     ///
-    /// Blocks that cannot be opened are left out. If they open later, applying the entry again adds their values.
+    /// Blocks that cannot be decrypted are left out. If they become readable later, applying the entry again adds their
+    /// values.
     package mutating func apply(
         _ entry: DocumentEntry, at address: LogAddress, stamp: Stamp, suspect: Bool = false, opened: [Write] = []
     ) {

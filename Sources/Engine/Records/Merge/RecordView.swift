@@ -29,7 +29,7 @@ package struct RecordView: Hashable, Sendable {
         return low < fields.count && fields[low].field == field ? fields[low] : nil
     }
 
-    /// Returns the shown value of a field that is no set.
+    /// Returns the shown value of a field that is not a set.
     package func value(of field: FieldNumber) -> Value? {
         self[field]?.shown
     }
@@ -68,7 +68,7 @@ package struct FieldState: Hashable, Sendable {
     /// come last.
     package var shown: Value { versions[0].value }
 
-    /// True if the values differ. Equal values of two authors are no discrepancy.
+    /// True if the values differ. Equal values of two authors are not a discrepancy.
     package var isDiscrepancy: Bool {
         !conflict.isEmpty || !isSet && versions.dropFirst().contains { $0.value != versions[0].value }
     }
@@ -200,7 +200,7 @@ extension DocumentEntry {
     /// Returns the same values as `shownValues` without a merge, for a document that is the only entry of its record.
     /// Most records have only one. Returns nil if the entry needs a merge.
     ///
-    /// - Parameter opened: the writes from each opened block.
+    /// - Parameter opened: the writes from each decrypted block.
     package func plainValues(opened: [[Write]], isSet: (FieldNumber) -> Bool) -> [FieldValue]? {
         guard act.opens else { return nil }
         let parts = [writes] + opened
@@ -223,7 +223,7 @@ extension DocumentEntry {
                 return nil
             }
             if values.last?.field == write.field {
-                // Several values of a field that is no set need a ranking. A repeated element of a set counts once.
+                // Several values of a field that is not a set need a ranking. A repeated element of a set counts once.
                 guard isSet(write.field), !values.contains(where: { $0.field == write.field && $0.value == value })
                 else { return nil }
             }

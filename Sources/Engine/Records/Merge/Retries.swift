@@ -15,7 +15,7 @@ struct Retries {
         let ordered = inCausalOrder(documents)
         guard Set(documents.map(\.name)).count < documents.count else { return ordered }
         let values = documents.valuesByDot
-        // Two spellings of a document have different digests, and write and remove the same values.
+        // Two serialisations of one document have different digests, but write and remove the same values.
         func effect(_ document: Document) -> [Set<FieldValue>] {
             let writes = document.writes.filter { !isNote($0.field) }
             let removed = writes.filter { $0.value == nil }.flatMap { write in

@@ -1,4 +1,4 @@
-/// Place of an opening among the openings of one record. The least one decides on which day and for which territory the
+/// Rank of an entry among those that open the same record. The lowest decides on which day and for which territory the
 /// record counts, whichever entry arrived first.
 package struct OpeningRank: Hashable, Comparable, Sendable {
     /// True if the clock of the author was ahead of the centre's. Such an opening comes after all others.

@@ -1,10 +1,10 @@
-/// Rules by which bodies are opened, closed and succeeded.
+/// Rules by which offices are opened, closed and succeeded.
 extension Registry {
-    /// True if an act has named the territory or a node of it was seated.
+    /// True if an order has named the territory or a node of it has joined.
     package func isKnown(_ territory: String) -> Bool { bodies[territory] != nil || isSeated(territory) }
 
-    /// Checks an act that opens a body, closes a body, or replaces the node of a body. Other acts have checks of their
-    /// own.
+    /// Checks an order that opens an office, closes an office, or replaces the node of an office. Other orders have
+    /// checks of their own.
     package func check(_ act: TerritoryAct) throws(Refusal) {
         let territory = act.territory
         switch act.verb {
@@ -35,8 +35,8 @@ extension Registry {
         return hasDownlink(territory) ? nil : "the centre holds every record"
     }
 
-    /// Returns the body that receives the records of a closed body, or an empty text if there is none. If the successor
-    /// was closed, too, the successor's successor receives them.
+    /// Returns the office that receives the records of a closed office, or an empty text if there is none. If the
+    /// successor was closed, too, the successor's successor receives them.
     package func heir(of closed: String) -> String {
         var heir = bodies[closed]?.successor ?? ""
         while let next = bodies[heir], next.isClosed { heir = next.successor }

@@ -5,7 +5,7 @@ extension Registry {
         package var role: String
         package var territory: String
         package var expiresMilliseconds: UInt64
-        /// Author that the token has seated. A token seats one author.
+        /// Author that was created with this token. A token creates at most one author.
         package var user: AuthorNumber?
         /// Seat of this author in its territory. Nil for an unused token and for a node of the centre.
         package var seat: UInt32?
@@ -21,7 +21,7 @@ extension Registry {
         }
     }
 
-    /// Checks whether a token seats a new node.
+    /// Checks whether a token admits a new node.
     ///
     /// - Parameter now: the leader's clock, in milliseconds since 1970.
     package func checkJoin(
@@ -45,7 +45,8 @@ extension Registry {
 
     /// Answer to a node that asks for a new seat in place of its former one.
     package enum Reseating: Hashable, Sendable {
-        /// The same request was granted before. The node gets the same answer, so a lost answer costs no author.
+        /// The same request was granted before. The node gets the same answer, so a lost response wastes no author
+        /// number.
         case repeated(author: AuthorNumber, seat: UInt32)
         /// A new author replaces these authors, in ascending order.
         case new(replacing: [AuthorNumber])
@@ -90,8 +91,8 @@ extension Registry {
         return authors.filter { $1.territory == territory && $1.closed != nil && $1.successor == nil }.keys.sorted()
     }
 
-    /// Answers a request whose token or secret has seated an author before. A node may repeat a request with the secret
-    /// of its seed. A token from an operator works once.
+    /// Answers a request whose token or secret has created an author before. A node may repeat a request with the
+    /// secret of its seed. A token from an operator works once.
     private func repeated(
         _ author: AuthorNumber, seat: UInt32?, cause: ReseatCause
     ) throws(Refusal) -> Reseating {

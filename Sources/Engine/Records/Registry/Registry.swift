@@ -1,5 +1,5 @@
-/// Authors and bodies as the centre's log has made them up to one entry. Its functions decide which act of the centre
-/// takes effect. They read no clock and no store, so every voter decides alike.
+/// Authors (log writers) and territorial offices as of one entry of the centre's log. Its functions decide which
+/// administrative operation of the centre takes effect. They read no clock and no store, so every voter decides alike.
 package struct Registry: Sendable {
     package struct Author: Hashable, Sendable {
         package var territory: String
@@ -15,10 +15,10 @@ package struct Registry: Sendable {
         }
     }
 
-    /// Territorial body that an act has opened or closed. A body that only has a node has no such row.
+    /// Territorial office that an order has opened or closed. An office that only has a node has no such row.
     package struct Body: Hashable, Sendable {
         package var isClosed: Bool
-        /// Body that receives the records of a closed body. Empty if there is none.
+        /// Office that receives the records of a closed office. Empty if there is none.
         package var successor: String
 
         package init(isClosed: Bool = false, successor: String = "") {
@@ -27,7 +27,7 @@ package struct Registry: Sendable {
         }
     }
 
-    /// Refusal of an act. The entry stays in the log and has no effect.
+    /// Refusal of an administrative operation. The entry stays in the log and has no effect.
     package struct Refusal: Error, Hashable, Sendable {
         package var code: String
         package var reason: String
@@ -51,12 +51,12 @@ package struct Registry: Sendable {
 
     package func isClosed(_ territory: String) -> Bool { bodies[territory]?.isClosed ?? false }
 
-    /// True if a node of the territory was ever seated. The first author, the centre's, is not counted.
+    /// True if a node of the territory has ever joined. The first author, the centre's, is not counted.
     package func isSeated(_ territory: String) -> Bool {
         authors.contains { $0.key != .centre && $0.value.territory == territory }
     }
 
-    /// True if the centre sends entries there. The centre has no downlink to itself, and a closed body has none.
+    /// True if the centre sends entries there. The centre has no downlink to itself, and a closed office has none.
     package func hasDownlink(_ territory: String) -> Bool {
         territory != authors[.centre]?.territory && !isClosed(territory)
     }

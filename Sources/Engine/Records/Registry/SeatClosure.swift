@@ -1,11 +1,11 @@
-/// Reason for which an act closed the seats of a territory.
+/// Reason for which an order closed the seats of a territory.
 ///
-/// The centre stores the reason as a sentence and sends it to the closed node. The node reads it again to tell its
-/// operator the next step.
+/// The centre stores the reason as a sentence and sends it to the closed node. The node parses it to tell its operator
+/// the next step.
 package enum SeatClosure: Hashable, Sendable {
-    /// The body was closed. `successor` holds its records; empty if no body does.
+    /// The office was closed. `successor` holds its records; empty if no office does.
     case body(territory: String, act: String, successor: String)
-    /// The body has another node.
+    /// The office has another node.
     case node(territory: String, act: String)
 
     private static let closed = " was closed by "
@@ -25,7 +25,7 @@ package enum SeatClosure: Hashable, Sendable {
         if let (territory, act) = Self.parts(of: sentence, around: Self.replaced) {
             self = .node(territory: territory, act: act)
         } else if let (territory, rest) = Self.parts(of: sentence, around: Self.closed) {
-            // The number of the act can contain a semicolon, too.
+            // The number of the order can contain a semicolon, too.
             guard rest.hasSuffix(Self.holds), let end = rest.lastIndex(of: ";") else {
                 self = .body(territory: territory, act: rest, successor: "")
                 return
