@@ -2,12 +2,12 @@ package import Records
 import Roles
 import Wire
 
-/// Names of a record's entries that last through a move into another log (design, "Merge").
+/// Identifiers of a record's entries that survive a move to another log (design, "Merge").
 ///
-/// A dot has the address of its entry. If that entry is moved, only the entries that move with it can be rewritten. An
-/// amendment in a partner's log stays as it is, and another branch of the old log can have an entry at that address.
-/// So a correction names each replaced value a second time, by the stamp and the document id of its entry. The name has
-/// the form of an address, which older programs take for an entry that has not arrived.
+/// A dot contains its entry's address. If that entry is moved, only the entries that move with it can be rewritten. An
+/// amendment in a partner's log is unchanged, and another branch of the old log can have an entry at that address. A
+/// correction therefore also identifies each replaced value by its entry's timestamp and document id. This identifier
+/// is encoded as an address, which older versions treat as an entry that has not arrived.
 package struct LastingNames: Sendable {
     private var names: [LogAddress: LogAddress] = [:]
     private var addresses: [LogAddress: [LogAddress]] = [:]

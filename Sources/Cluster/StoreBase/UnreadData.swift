@@ -1,7 +1,7 @@
 package import Law
 package import Records
 
-/// Reason why sealed data that no act has closed cannot be read.
+/// Reason why encrypted data is unreadable, although no official order made it inaccessible.
 package enum UnreadCause: Hashable, Sendable, CustomStringConvertible {
     case missingKey
     /// The node lacks the edition whose dictionary compressed the block, or that has the card's kind.
@@ -52,7 +52,7 @@ extension DocumentEntry {
     }
 }
 
-/// Records or entries that a node cannot read in full, although no act has closed their data.
+/// Records or entries that a node cannot fully read, although no official order made their data inaccessible.
 package struct UnreadData: Hashable, Sendable {
     package private(set) var count = 0
     /// The first few, each with its cause.

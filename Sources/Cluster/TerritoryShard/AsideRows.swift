@@ -5,7 +5,7 @@ import StoreBase
 package import Vault
 import Wire
 
-/// Entry that was set aside, with the salt that is needed to open its blocks.
+/// Quarantined entry, with the salt needed to decrypt its blocks.
 package struct AsideEntry: Sendable {
     package internal(set) var row: Int64 = 0
     /// Number of a run of consecutive entries from one log. The table `stretch` names the entry before the run.
@@ -50,7 +50,7 @@ struct RootEntry {
     }
 }
 
-/// Entry that was set aside and then moved.
+/// Entry that was quarantined and then moved to a new log.
 package struct MovedAside: Hashable, Sendable {
     package var from: LogAddress
     /// New address. Nil for a control entry, which is not copied to another log.
@@ -60,7 +60,7 @@ package struct MovedAside: Hashable, Sendable {
     package var number: String?
 }
 
-/// Reads the entries that were set aside, and finds where they are now.
+/// Reads quarantined entries, and finds their current addresses.
 package struct AsideEntries {
     let file: DatabaseFile
     let seat: TerritorySeat
@@ -287,6 +287,7 @@ package struct AsideEntries {
     }
 }
 
+/// Row format of quarantined entries.
 enum AsideRows {
     static let columns = "SELECT id, source, at, digest, salt, bytes, seat, confirmed"
 
@@ -327,8 +328,8 @@ enum AsideRows {
     }
 }
 
-/// Sets aside consecutive entries of one log. Skips entries that were set aside before. The entries after them get a
-/// new source number.
+/// Quarantines consecutive entries of one log, skipping those already quarantined. The entries after a skipped range
+/// get a new source number.
 struct AsideRun {
     private var source: Int64?
 

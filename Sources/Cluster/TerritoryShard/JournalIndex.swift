@@ -5,8 +5,8 @@ import Wire
 
 /// Writes the index of a territory's audit log. It holds only values that the entries have in plaintext.
 ///
-/// The tables are no schema step, so an earlier release can still open the file. That release leaves its new entries
-/// unindexed, and the triggers follow its deletions.
+/// The tables are not a schema migration, so an earlier release can still open the file. That release leaves its new
+/// entries unindexed, and triggers apply its deletions to the index.
 struct JournalIndex {
     let connection: Connection
 

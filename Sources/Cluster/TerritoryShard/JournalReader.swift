@@ -4,8 +4,7 @@ package import Storage
 import StoreBase
 import Wire
 
-/// Reads the journal entries of a shard, the newest first. It merges the logs of this node and those of the territory's
-/// other nodes by their stamps.
+/// Reads a shard's audit log entries, newest first. It merges the logs of all the territory's nodes by timestamp.
 package struct JournalReader {
     package struct Line {
         package var at: LogAddress

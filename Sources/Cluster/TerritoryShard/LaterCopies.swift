@@ -1,10 +1,10 @@
 import Records
 import Storage
 
-/// Order of arrival of this territory's copies of one card, if another entry opened their record.
+/// Arrival order of this territory's duplicates of one card, if another entry opened their record.
 ///
-/// A retry gets the number of the first copy. A start indexes log by log, so it needs the order to find that copy
-/// again. The table is created with its first row, and older programs ignore it.
+/// A retry returns the number of the first duplicate. Startup indexes one log at a time, so it needs this order to find
+/// that duplicate. The table is created with its first row, and older versions ignore it.
 struct LaterCopies {
     let connection: Connection
 

@@ -7,11 +7,11 @@ import Synchronization
 package import Vault
 package import Wire
 
-/// Prepares entries that were set aside for the new log. Opens their blocks with the keys of the old log, rewrites
-/// their references, and seals them under the new author. Each call handles a limited number.
+/// Prepares quarantined entries for the new log. It decrypts their blocks with the old log's keys, rewrites their
+/// references, and re-encrypts them for the new author. Each call handles a bounded batch.
 ///
-/// An entry with a damaged block is never sealed again without that block. The entry stays aside with the later
-/// documents of its record, and moves when its edition or key has arrived.
+/// An entry with a damaged block is never re-encrypted without that block. The entry and the later documents of its
+/// record stay quarantined until the missing edition or key arrives.
 package final class Moving: Sendable {
     /// Returns the content of every block of an entry. The arguments are the entry, its old address and its salt.
     package typealias Opening = @Sendable (Entry, LogAddress, UInt64) -> [(slot: UInt16, plain: BlockPlain)]

@@ -9,8 +9,8 @@ import Glibc
 import Musl
 #endif
 
-/// Last log index that this node has acknowledged, in a file beside the store. It reveals a store that was replaced by
-/// an older copy or that lost its write-ahead log, because such a store is shorter.
+/// File beside the store with the last log index that this node has acknowledged. It detects a store that was replaced
+/// by an older copy or lost its write-ahead log, because such a store has a shorter log.
 ///
 ///     offset  bytes  what, little-endian
 ///          0      8  author

@@ -1,10 +1,10 @@
 import CLZ4
 
-/// The last 64 KiB of a connection's data, and room for more. Blocks up to that size are stored one after another, so
-/// LZ4 finds earlier data without a copy. When the room is full, the last 64 KiB move to the front.
+/// Sliding window with the last 64 KiB of a connection's data, plus free space. Blocks up to that size are contiguous,
+/// so LZ4 finds earlier data without copying. When the buffer is full, the last 64 KiB move to the front.
 ///
-/// It is a class because of a fault of Swift 6.3 without whole modules: the release of a private noncopyable struct
-/// with a `deinit` never ends if another file owns it.
+/// It is a class because of a Swift 6.3 bug without whole-module optimisation: releasing a private noncopyable struct
+/// with a `deinit` never returns if another file owns it.
 private final class History {
     static let window = 64 << 10
     static let capacity = 4 * window
@@ -39,7 +39,7 @@ private final class History {
     }
 }
 
-/// The effort of compression on one connection. A receiver reads both kinds.
+/// Compression effort of one connection. A receiver decodes both settings.
 package enum Density: Hashable, Sendable {
     /// Takes 16 KiB of state and compresses 0.7 GB/s. For lines between nodes of the centre, and from the centre to its
     /// many territories.
@@ -137,7 +137,7 @@ struct LinkedCompressor: ~Copyable {
     }
 }
 
-/// Expands the received frames. They must come in the order of compression, including the uncompressed ones.
+/// Decompresses received frames. All frames, including uncompressed ones, must arrive in compression order.
 struct LinkedExpander: ~Copyable {
     private let history = History()
 

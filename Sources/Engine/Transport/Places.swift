@@ -1,10 +1,10 @@
 import NIOConcurrencyHelpers
 import NIOCore
 
-/// Counts the connections of a listener. A *stranger* is a connection whose peer has no verified certificate yet.
+/// Enforces a listener's connection limits. A *stranger* is a connection whose peer has no verified certificate yet.
 ///
-/// A stranger that has sent nothing gives its place to a newcomer, so silent connections block nobody. One address has
-/// fewer places for strangers than all addresses together, so no address can block the others.
+/// A new connection can evict a stranger that has sent nothing, so idle connections cannot exhaust the slots. The limit
+/// on strangers per address is below the total limit, so no address can lock out the others.
 struct Places {
     struct Stranger {
         var id: UInt64

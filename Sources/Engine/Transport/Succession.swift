@@ -1,8 +1,8 @@
 package import Vault
 import X509
 
-/// Replacement of one authority by the next one. The earlier one signs a certificate for the key of the later one. So a
-/// node that knows only the earlier one can trust the later one.
+/// Rotation of the certificate authority (CA). The old CA cross-signs the new CA's key, so a node that knows only the
+/// old CA can trust the new one.
 enum Succession {
     /// Returns the known authorities, and the presented ones that have followed them. All certificates are in DER.
     static func authorities(

@@ -1,7 +1,7 @@
 import Crypto
 
-/// Statement of the centre that an officer has signed in there. A territory's node attaches it to the requests that it
-/// forwards for the officer. Only the centre's nodes have the key, so no territory can make one.
+/// Session token (a *pass*) that proves an officer's sign-in at the centre. A territory's node attaches it to requests
+/// that it forwards for the officer. Only the centre's nodes have the key, so no territory can forge a token.
 ///
 /// Base64url over the bytes below. Numbers are big-endian.
 ///

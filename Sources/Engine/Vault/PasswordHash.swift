@@ -63,7 +63,7 @@ package struct PasswordHash: Hashable, Sendable {
     }
 }
 
-/// Password that the program draws. People only copy and type it, so it has no letters that look alike.
+/// Randomly generated password. Users copy and type it, so it has no look-alike characters.
 package enum DrawnPassword {
     /// Letters without i, l, o, q and v. Each one adds 4.4 bits.
     private static let letters = Array("abcdefghjkmnprstuwxyz".utf8)

@@ -1,9 +1,9 @@
 import Crypto
 import CryptoExtras
 
-/// The place to which a sealed block is bound. With any other place the block does not open.
+/// Context to which an encrypted block is bound. Decryption fails with any other context.
 ///
-/// Its bytes are the additional data: record id (16 bytes) ‖ author (4) ‖ slot (2), big-endian.
+/// Its bytes are the additional authenticated data: record id (16 bytes) ‖ author (4) ‖ slot (2), big-endian.
 package struct SealingPlace: Hashable, Sendable {
     package var recordHigh: UInt64
     package var recordLow: UInt64

@@ -124,8 +124,8 @@ package struct PeerState: Hashable, Sendable {
     }
 }
 
-/// A copy of the leader's store at an applied index, with a copy of the search index behind it. A follower fetches it
-/// if the leader has deleted the Raft entries that the follower lacks.
+/// Raft snapshot: the leader's store at an applied index, followed by the search index. A follower fetches it if the
+/// leader has compacted the Raft entries that the follower lacks.
 package struct StoreCopy: Hashable, Sendable {
     package var head: SnapshotHead
     package var bytes: UInt64

@@ -3,7 +3,7 @@ import HTTPTypes
 import HummingbirdCore
 import NodeBase
 
-/// Check that refuses requests on the network before their body is read.
+/// Check that refuses network requests before their bodies are read.
 struct Doorkeeper {
     /// True if only programs on this machine can reach the listener.
     let isLocal: Bool

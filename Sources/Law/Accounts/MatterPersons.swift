@@ -1,9 +1,9 @@
 package import Law
 
-/// The persons of one case, or of one card that others name. Tells whom a decision in this matter means.
+/// Persons of one case, or of one card that others refer to. Resolves which of them a decision in the case concerns.
 ///
-/// The nation joins cards by strict rules, because millions of persons could fit. A decision has already said which
-/// matter it is about, so only the few persons of that matter can be meant. No persons are joined by this.
+/// National identity resolution is strict, because millions of persons could match. A decision already identifies its
+/// case, so the only candidates are the few persons of that case. A match here does not merge persons.
 package struct MatterPersons {
     package enum Meaning: Hashable, Sendable {
         /// The decision is about its own person alone.

@@ -1,9 +1,9 @@
 import Law
 
-/// Checks the names in the stories against an edition: kinds, fields, codes and rules.
+/// Validates the names in the generator's stories against an edition: kinds, fields, codes and rules.
 ///
-/// A *way* is a named choice of a life that is no field of its card, such as `"term": "EXTENDED"`. The proof also
-/// checks that recipes and lives use the same ways.
+/// A *way* is a named choice in a life cycle that is not a card field, such as `"term": "EXTENDED"`. The validator also
+/// checks that recipes and life cycles use the same ways.
 final class StoryProof {
     /// The part of a card in which the paths of a table lie.
     enum Place {

@@ -3,7 +3,7 @@ import Client
 import Contract
 import Terminal
 
-/// Options shared by the commands that change a territorial body.
+/// Options shared by the commands that change a territorial office.
 struct BodyOptions: ParsableArguments {
     @OptionGroup var act: ActOptions
     @Flag(help: "Show the result without changing anything.") var dryRun = false

@@ -1,6 +1,6 @@
 package import Contract
 
-/// Text about addresses of the centre that give no line.
+/// Describes failed connections to the centre's addresses.
 package enum LineFaultText {
     /// Title of a row.
     package static let title = "no connection"

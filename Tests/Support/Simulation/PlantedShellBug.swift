@@ -1,7 +1,7 @@
 /// Bugs in the code around a replica. Each breaks a rule that `Replica.Effect` sets for the disk, the lines or the
 /// callers. They are switched on one at a time, like `PlantedBug`.
 package enum PlantedShellBug: String, CaseIterable, Sendable {
-    /// The applied index is stored in another transaction than its rows (R13).
+    /// The applied index is stored in another transaction than its rows.
     case appliedIndexApart
     /// The hard state is stored in another transaction than the entries of the same write.
     case hardStateApart

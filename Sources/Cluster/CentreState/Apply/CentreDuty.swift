@@ -1,7 +1,7 @@
 import Law
 import Storage
 
-/// Part of the work of a transaction, such as accounts or findings. All parts share the state in `CentreApply`.
+/// One component of an apply transaction, such as registers or findings. All share the state in `CentreApply`.
 protocol CentreDuty {
     var apply: CentreApply { get }
 }

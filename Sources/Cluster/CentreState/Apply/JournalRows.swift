@@ -1,7 +1,7 @@
 import Records
 import Storage
 
-/// Writes access and control entries to the journal.
+/// Writes access and control entries to the audit log.
 struct JournalRows: CentreDuty {
     let apply: CentreApply
 

@@ -197,8 +197,8 @@ struct DescribedRecord: Sendable {
     var name: String { sender + "/" + document }
 }
 
-/// Tokens and ids that the centre needs when it applies a new card. They are prepared ahead, because a token is
-/// expensive to compute, and one lookup for a whole batch costs little more than one for a single record.
+/// Search tokens and ids that the centre looks up when it applies a new card. They are prepared ahead, because a token
+/// is expensive to compute, and one lookup for a whole batch costs little more than one for a single record.
 struct Asking: Sendable {
     /// Search terms of other records that rules about the card, or rules about others, compare with it.
     var terms: [(term: SearchTerm, token: Token)] = []

@@ -2,10 +2,10 @@ import Records
 import Storage
 import Vault
 
-/// Appends applied entries to the tree over all logs (`Vault.MerkleTree`), in the order of applying.
+/// Appends entries to the Merkle tree over all logs (`Vault.MerkleTree`), in apply order.
 ///
-/// The first raise of the group's level begins the tree, so that it is equal at all voters. Its first leaves are the
-/// last entries of all logs at that moment. They cover all earlier entries as a whole.
+/// The tree starts when the group's feature level is first raised, so it is identical on all voters. Its first leaves
+/// are the last entries of all logs at that moment. They cover all earlier entries as a whole.
 struct TreeRows {
     private let statements: CentreStatements
     /// Number of leaves. 0 before the tree begins.
@@ -57,7 +57,8 @@ struct TreeRows {
     }
 }
 
-/// Lists signed heads of the tree, and what territories say about them. Their journal entries hold the signatures.
+/// Lists the signed heads of the Merkle tree, and the territories' statements about them. The signatures are in the
+/// corresponding audit log entries.
 struct HeadRows {
     let connection: Connection
 

@@ -3,10 +3,10 @@ import Glibc
 package import Storage
 import Synchronization
 
-/// File beside the store that names the entry which is being applied. A trap, or a kill for lack of memory, throws no
-/// error, so only this note tells the next start where the process ended.
+/// File beside the store that identifies the entry being applied. A trap or an out-of-memory kill throws no error, so
+/// only this marker shows the next start where the process died.
 ///
-/// The file is not synced, because it must only outlive the process. A failed write loses nothing but the name.
+/// The file is not synced, because it only has to outlive the process. A failed write loses only this diagnostic.
 package final class ApplyNote: Sendable {
     /// Entry of the last run, and the number of runs in a row that ended there. Nil if the run ended between entries.
     fileprivate let former: (mark: LogPosition, ends: UInt64)?

@@ -4,9 +4,9 @@ package import Storage
 import Synchronization
 import Vault
 
-/// Adds search terms for records that an older program indexed: their doubtful values.
+/// Backfills the search terms for intake warnings and damaged values in records that an older version indexed.
 ///
-/// The work runs in small slices beside everything else, so no start waits for it.
+/// The backfill runs in small slices in the background, so it does not delay startup.
 package struct CentreRefolding {
     let store: CentreStore
 

@@ -3,7 +3,7 @@ package import Records
 package import Storage
 import Wire
 
-/// Entry of the Raft log that no voter can apply, and that a recovery replaces by a line of the journal.
+/// Raft entry that no voter can apply, and that a recovery replaces with an audit log entry.
 package struct LeftOutEntry: Codable, Hashable, Sendable {
     package var index: UInt64
     /// Content of the entry, without personal data.

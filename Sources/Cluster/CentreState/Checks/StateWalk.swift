@@ -3,13 +3,13 @@ import Storage
 import Vault
 import Wire
 
-/// Walk through the derived tables, on which every voter digests the same rows at the same position of the log.
+/// Incremental digest of the derived tables. Every voter hashes the same rows at the same log index.
 ///
-/// A digest of the whole store at once would stop a nation's centre for minutes. Instead, every voter digests the next
-/// rows at each `interval`th entry of the log. The only row of `walk` holds the digest of all rows so far, and the key
-/// of the last one. A voter with another row has another digest from then on, until it takes a copy of another store.
+/// Hashing the whole store at once would stall a national centre for minutes. Instead, every voter hashes the next rows
+/// once per `interval` log entries. The only row of `walk` holds the digest so far and the last hashed key. A voter
+/// with a divergent row has a different digest from then on, until it installs a Raft snapshot.
 ///
-/// The archive is left out: it has digests of its own, and most of the bytes.
+/// The archive is excluded: it has its own digests, and holds most of the bytes.
 struct StateWalk {
     let connection: Connection
 
@@ -96,10 +96,10 @@ struct StateWalk {
     }
 }
 
-/// Statements that read a table in the order of its primary key: the key's columns, then all values as one text.
+/// Statements that scan a table in primary key order. They return the key columns, then all values as one string.
 ///
-/// Programs of two releases can have the columns of a table in another order, or have an empty one more. So the text
-/// names each column, in the order of the names, and leaves out NULL.
+/// Two releases can order a table's columns differently, or one can have an extra empty column. The string therefore
+/// names each column, sorts the columns by name, and omits NULL.
 private struct WalkedTable {
     /// Number of columns in the primary key.
     let keys: Int

@@ -4,11 +4,11 @@ package import Storage
 package import StoreBase
 import Synchronization
 
-/// Records with a block that does not open and that no act has closed, or of a kind that no edition has. Answers about
-/// persons are incomplete while there are any. Cancelled records do not count.
+/// Records of a kind that no edition defines, or with a block that fails to decrypt although no official order made it
+/// inaccessible. Query results about persons are incomplete while any exist. Cancelled records are excluded.
 ///
-/// Voters all know those that `UnreadWork` has noted. Each node also remembers what its own reads could not open,
-/// because a changed byte or a wrong keyring concerns this node alone.
+/// The records that `UnreadWork` tracks are replicated state. Each node also remembers its own decryption failures,
+/// because corruption or a wrong keyring affects only that node.
 package struct UnreadRecords {
     let store: CentreStore
 

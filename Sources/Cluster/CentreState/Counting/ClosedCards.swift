@@ -4,7 +4,7 @@ import Records
 package import Storage
 import StoreBase
 
-/// Cards about persons whose data acts have blocked or destroyed.
+/// Cards about persons whose data an official order has restricted or destroyed.
 struct ClosedCards {
     let register: PersonalRegister
     private let catalogue: Catalogue

@@ -113,7 +113,7 @@ final class FactColumns {
     }()
 }
 
-/// Columns that follow the commits of a store, for one count at a time.
+/// In-memory fact columns that track a store's commits, and serve one count at a time.
 ///
 /// `lock` guards its properties, and no reference to a column outlives a count. The compiler can check neither,
 /// so the class is `@unchecked`.

@@ -2,9 +2,9 @@ import Accounts
 import Consensus
 import Synchronization
 
-/// Rows that one transaction has written, as far as figures are counted from them.
+/// Rows that one transaction has written and that statistics depend on.
 ///
-/// A note has no values: `FactColumns` reads the row again. So a note too many costs only a read.
+/// A note holds no values, because `FactColumns` rereads the row. A redundant note therefore costs only a read.
 struct FactNotes {
     enum Note {
         /// Row of a record in the fact table with this name.
@@ -25,9 +25,9 @@ struct FactNotes {
     mutating func noteEverything() { isEverything = true }
 }
 
-/// Notes on their way from the applier to the next count. The applier never waits for a count.
+/// Queue of dirty rows from the applier to the next count. The applier never waits for a count.
 ///
-/// A transaction adds its notes before it commits, so a reader gets the notes of all changes in its snapshot.
+/// A transaction enqueues its rows before it commits, so a reader learns of every change in its snapshot.
 final class PendingFactNotes: Sendable {
     private struct State {
         var notes: [(index: LogIndex, note: FactNotes.Note)] = []

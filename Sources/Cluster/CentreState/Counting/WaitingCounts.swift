@@ -3,8 +3,8 @@ package import Law
 import Records
 package import Storage
 
-/// Counts what waits for a decision, in tables and indexes that have only such cases. Only the day of a discrepancy
-/// comes from a card.
+/// Counts the cases that await a decision, using tables and indexes that hold only such cases. Only the date of a
+/// discrepancy is read from a card.
 package struct WaitingCounts {
     let store: CentreStore
     /// Number of cases at which a count ends.

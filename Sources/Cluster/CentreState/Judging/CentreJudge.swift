@@ -7,7 +7,7 @@ import Synchronization
 import Vault
 import Wire
 
-/// Tests and findings that wait for the end of a proposal, when all its entries are applied.
+/// Rule checks and findings that are deferred until all entries of a proposal are applied.
 struct Judging {
     /// Test of one record, named by its rule and by the field that its finding names.
     struct Key: Hashable, Comparable {
@@ -56,7 +56,7 @@ struct Judging {
     }
 }
 
-/// Judges records by the rules of nation scope. Stores and withdraws their findings.
+/// Evaluates the national rules on records, and stores or withdraws the resulting findings.
 struct CentreJudge: CentreDuty {
     let apply: CentreApply
 

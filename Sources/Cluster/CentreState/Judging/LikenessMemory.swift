@@ -3,10 +3,10 @@ import Dispatch
 import Storage
 import Synchronization
 
-/// Table of the open records that are compared, between two transactions.
+/// Caches the table of open records for similarity matching between transactions.
 ///
-/// A start reads the table beside its other work, because that takes longer with each open case. The first transaction
-/// that compares records waits for it.
+/// The table loads in the background at startup, because the load time grows with the number of open cases. The first
+/// transaction that compares records waits for the load.
 final class LikenessMemory: Sendable {
     private let table = Mutex<Result<LikenessTable?, StorageError>>(.success(nil))
     /// Available while no start reads the table.

@@ -4,7 +4,7 @@ package import Records
 import Roles
 package import Storage
 
-/// Changes of a transaction that concern the comparison of records: derived scopes, and the table once it was needed.
+/// A transaction's changes that affect similarity matching: the derived scopes, and the table if it was loaded.
 struct Liking {
     var touched: Set<AccountScope> = []
     /// Records that were joined to others, or that open no such account any more.

@@ -4,10 +4,10 @@ import Storage
 import StoreBase
 import Wire
 
-/// Decides whether a destruction reaches a record that its act does not name.
+/// Decides whether a destruction order covers a record that the order does not list.
 ///
-/// From level 5 on, it reaches the records that were first registered before the act, whenever they arrive. A later
-/// record is about something new: to block it would hide what the act never judged.
+/// From level 5 on, an order covers the records first registered before it, whenever they arrive. A later record
+/// concerns a new event, so restricting it would hide data that the order never considered.
 struct DestructionReach: CentreDuty {
     let apply: CentreApply
 

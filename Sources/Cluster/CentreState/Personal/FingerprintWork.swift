@@ -8,11 +8,11 @@ import Synchronization
 import Vault
 import Wire
 
-/// Deletes the fingerprints of destroyed persons: the keyed hashes of what their cards said (level 5).
+/// Deletes the fingerprints of persons whose data was destroyed: the keyed hashes of their cards' values (level 5).
 ///
-/// Fingerprints recognise cards that were registered before the act and arrive after it. A node confirms a destruction
-/// in its own log, so no such card is left when every seat in use has confirmed. Until then the matter has rows in
-/// `due` on a day that never comes. Their paths name the subjects that the destroyed records described.
+/// Fingerprints identify cards that were registered before the order but arrive after it. A node acknowledges a
+/// destruction in its own log, so no such card remains once every active seat has acknowledged. Until then, the
+/// restriction case has rows in `due` that never become due. Their paths name the subjects of the destroyed records.
 struct FingerprintWork: CentreDuty {
     let apply: CentreApply
 

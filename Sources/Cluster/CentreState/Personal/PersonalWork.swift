@@ -9,8 +9,8 @@ import Synchronization
 import Vault
 import Wire
 
-/// Closes the destroyed data of persons. Figures and accounts stay as they are: the persons keep their slots under new
-/// subject numbers, to which no search term leads.
+/// Makes destroyed personal data inaccessible. Statistics and registers do not change: the persons keep their slots
+/// under new subject numbers, which no search term points to.
 struct PersonalWork: CentreDuty {
     let apply: CentreApply
 

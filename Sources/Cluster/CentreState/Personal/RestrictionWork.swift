@@ -4,11 +4,11 @@ import Records
 package import Storage
 import StoreBase
 
-/// Consequences of a block or a destruction for other cards about the person (level 4).
+/// Propagates a restriction or a destruction to other cards about the same person (level 4).
 ///
-/// A card that arrives about a blocked person is late, and so is one within the `DestructionReach` of a destroyed
-/// person's act. Voters note it in `late_card`. The leader then blocks it by an act (`LateCardRestriction`), so that
-/// every territory hides it, too. A body that searches for a blocked person gets a finding.
+/// An arriving card is *late* if its person is restricted, or if it is within the `DestructionReach` of an order about
+/// its person. Voters record it in `late_card`. The leader then commits a restriction (`LateCardRestriction`), so that
+/// every territory also hides the card. An agency with a wanted notice for a restricted person gets a finding.
 struct RestrictionWork: CentreDuty {
     let apply: CentreApply
 

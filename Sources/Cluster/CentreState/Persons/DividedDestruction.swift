@@ -5,10 +5,11 @@ import Storage
 import StoreBase
 import Wire
 
-/// Joins the cards of a person again who was destroyed at level 3. Release 4 gave each of these cards its own subject.
+/// Relinks the cards of a person whose data was destroyed at level 3. Release 4 gave each such card its own subject.
 ///
-/// No row says which cards belong together. But level 3 numbered the persons of one destruction without a gap, and the
-/// first card of each person has kept that number. So a matter had one person if its least number has no neighbour.
+/// No row records which cards belong together. But level 3 numbered the persons of one destruction consecutively, and
+/// each person's first card has kept that number. A restriction case therefore had one person if its lowest number has
+/// no neighbour.
 struct DividedDestruction: CentreDuty {
     let apply: CentreApply
 

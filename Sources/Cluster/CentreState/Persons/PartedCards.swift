@@ -3,10 +3,10 @@ import Law
 import Storage
 import Vault
 
-/// Cards that are about somebody else than they say, by the decision of an official: a thief had the papers of another.
+/// Cards that an official has found to state the wrong identity, as when a thief used stolen identity documents.
 ///
-/// Table `parted` has the subject of each such person on a card. Later cards with the same data go to the owner of the
-/// data. No number that the owner had by the card leads to the other person.
+/// Table `parted` holds the subject of each such person on a card. Later cards with the same data are linked to the
+/// identity's real owner. No number that the owner had through the card resolves to the other person.
 struct PartedCards: CentreDuty {
     let apply: CentreApply
     let set: TableSet

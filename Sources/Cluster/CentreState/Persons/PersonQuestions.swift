@@ -3,8 +3,8 @@ import Law
 import Records
 import Storage
 
-/// Questions to officials about two persons whose cards contradict each other. The sender of one of the cards gets a
-/// finding (V109, V110), because a correction often answers the question.
+/// Identity conflicts for officials to resolve: pairs of persons whose cards contradict each other. The sender of one
+/// card gets a finding (V109, V110), because a correction often resolves the conflict.
 struct PersonQuestions: CentreDuty {
     let apply: CentreApply
     let set: TableSet

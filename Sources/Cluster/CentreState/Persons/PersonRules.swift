@@ -1,7 +1,7 @@
 import Accounts
 import Storage
 
-/// Progress of a store in linking cards to persons. The counter `persons` has the state.
+/// Progress of a store in linking cards to persons. The state is stored in the counter `persons`.
 enum PersonRules: Int64, Sendable {
     /// Nothing was applied since the store was created, or since a release below 4 wrote it.
     case former

@@ -29,7 +29,7 @@ package struct PossiblePersons: Hashable, Sendable {
     package var isEmpty: Bool { shown.isEmpty && !areTooMany }
 }
 
-/// The open searches that are or may be about a person.
+/// Active wanted notices that match or possibly match a person.
 package struct OpenSearches: Hashable, Sendable {
     package var own: [StoredAccount] = []
     /// Everybody who is perhaps the same person and has an open search.

@@ -1,7 +1,7 @@
 package import Law
 package import Storage
 
-/// Territorial body created or closed by an act. A body that only has a node has no row.
+/// Territorial office that an official order has created or closed. An office that only has a node has no row.
 package struct TerritoryBody: Hashable, Sendable {
     package var code: String
     package var name: String

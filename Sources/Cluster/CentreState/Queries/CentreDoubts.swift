@@ -4,8 +4,8 @@ package import Storage
 import StoreBase
 import Vault
 
-/// Finds records with doubtful values through the index. Each record is read again, so a corrected record is not
-/// listed.
+/// Lists records with intake warnings or damaged values, using the index. Each record is reread, so corrected records
+/// are omitted.
 package struct CentreDoubts {
     let store: CentreStore
 

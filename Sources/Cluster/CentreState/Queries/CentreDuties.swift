@@ -4,7 +4,7 @@ package import Reports
 package import Storage
 import StoreBase
 
-/// Cards that senders owed, and the ones that are missing (V015).
+/// Lists the cards that senders were required to submit, and those that are missing (V015).
 package struct CentreDuties {
     let file: DatabaseFile
     let law: CentreLaw

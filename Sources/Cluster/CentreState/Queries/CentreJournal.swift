@@ -4,7 +4,7 @@ package import Records
 package import Storage
 import StoreBase
 
-/// Reads the journal of all logs that the centre holds: who did what, to which subject.
+/// Reads the audit log entries of all logs at the centre: who did what, to which subject.
 package struct CentreJournal {
     let store: CentreStore
 

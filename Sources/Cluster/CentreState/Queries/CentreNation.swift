@@ -14,10 +14,10 @@ extension NationRecord {
     }
 }
 
-/// Records of the whole country as national rules see them: all entries before the judged entry, and the judged entry.
+/// View of the whole country's records for national rules. It includes all entries up to and including the one being
+/// checked.
 ///
-/// Many tests about one record ask for the same accounts and cards, so a view is used for all of them, and for one
-/// record only.
+/// Many checks of one record read the same registers and cards, so they share a view. Each record needs a new view.
 final class CentreNation: NationView {
     let apply: CentreApply
     /// Subjects of the judged record, by slot. Nil if nobody has looked them up.

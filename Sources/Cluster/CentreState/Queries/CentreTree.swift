@@ -3,7 +3,7 @@ package import Storage
 package import Vault
 import Wire
 
-/// Reads the tree over all logs: roots, proofs and signed heads. `TreeRows` writes it.
+/// Reads the Merkle tree over all logs: roots, proofs and signed heads. `TreeRows` writes it.
 package struct CentreTree {
     let store: CentreStore
 

@@ -4,8 +4,8 @@ import Records
 package import Storage
 import Synchronization
 
-/// Remembers which sought persons are perhaps the same as others. "Perhaps the same" is never stored, and comparing all
-/// searches of the nation takes too long for a request. So a background job compares them.
+/// Caches the possible matches of wanted persons. Possible matches are never stored, and comparing all wanted notices
+/// takes too long for a request, so a background job compares them.
 final class SearchPairMemory: Sendable {
     /// Possible changes to persons in a transaction.
     enum Change: Comparable { case nothing, cards, decisions }

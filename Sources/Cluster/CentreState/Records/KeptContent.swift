@@ -1,10 +1,10 @@
 import Storage
 import Vault
 
-/// Content of opening cards whose text is destroyed, as a token. A later card with the same document id can then still
-/// be compared with the destroyed one (V004).
+/// Content tokens of opening cards whose text is destroyed. A later card with the same document id can then still be
+/// compared with the destroyed one (V004).
 ///
-/// The tokens are search terms that lead to the record, because the index can no longer derive them.
+/// The tokens are stored as search terms that point to the record, because the index can no longer derive them.
 struct KeptContent: CentreDuty {
     let apply: CentreApply
 

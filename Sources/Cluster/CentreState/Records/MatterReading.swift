@@ -3,10 +3,10 @@ import Law
 import Records
 import Storage
 
-/// Derives account entries from stored events. From level 5 on, a decision also reaches the person whom it means in its
-/// matter (`MatterPersons`).
+/// Derives register entries from stored events. From level 5 on, a decision also applies to the matching person in its
+/// case (`MatterPersons`).
 ///
-/// Only the cards of the matter and the answers of officials count. So no card elsewhere changes whom a decision means.
+/// Only the case's cards and officials' identity decisions are used, so no other card can change the match.
 struct MatterReading {
     let reading: CentreReading
     let law: CentreLaw

@@ -3,7 +3,7 @@ import Law
 import Records
 import Storage
 
-/// Stores the account entries that follow from the events of a scope, in one set of tables.
+/// Stores the register entries derived from the events of a scope, in one set of tables.
 struct MatterWork: CentreDuty {
     let apply: CentreApply
     let set: TableSet

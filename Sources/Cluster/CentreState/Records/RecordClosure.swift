@@ -5,10 +5,10 @@ import Storage
 import StoreBase
 import Synchronization
 
-/// Destroyed parts of a record, and the facts that followed from them.
+/// Destroyed parts of a record, and the facts that were derived from them.
 ///
-/// The parts are closed from the place of the act in the log on, also while a node still has their keys. So all voters
-/// derive the same rows, whenever each of them deletes the keys.
+/// The parts are inaccessible from the order's log index on, even while a node still has their keys. All voters
+/// therefore derive the same rows, regardless of when each deletes the keys.
 struct RecordClosure: Sendable {
     struct Part: Hashable, Sendable {
         var slot: UInt16

@@ -18,8 +18,8 @@ package struct UnrestoredDecision: Sendable {
     }
 }
 
-/// Pass of the leader over the decisions that territories have brought back (design, "Centre behind"). It names
-/// each decision that is not in force. The caller commits it before it asks for the next one.
+/// The leader's pass over the lost decisions that territories have resent (design, "Centre behind"). It yields each
+/// decision that is not in force. The caller commits that decision before requesting the next one.
 package struct ReturnRound {
     package enum Step: Sendable {
         /// Sign the decision with the present authority, and commit it.

@@ -7,11 +7,11 @@ import Synchronization
 import Vault
 import Wire
 
-/// Notes records that were derived without some of their blocks, and derives them again when the blocks may open.
+/// Tracks records that were derived without some of their blocks, and derives them again when decryption may succeed.
 ///
-/// The centre applies such an entry with what it can read, so one block stops nobody. From level 5 on, the record gets
-/// a row in `due` on a day that never comes. The row names the missing blocks. A new edition, a destruction and the
-/// start of a leader turn these rows into deferred work.
+/// The centre applies the readable part of such an entry, so one block cannot stall the log. From level 5 on, the
+/// record gets a row in `due` that never becomes due. The row lists the missing blocks. A new edition, a destruction or
+/// a new leader turns these rows into deferred work.
 struct UnreadWork: CentreDuty {
     let apply: CentreApply
 

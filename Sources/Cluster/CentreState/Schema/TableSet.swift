@@ -19,7 +19,7 @@ enum TableSet: Int, CaseIterable {
     }
 }
 
-/// Creates the second set of tables, and replaces the first one by it.
+/// Creates the shadow set of derived tables, and swaps it in for the live set.
 struct NextTables {
     let connection: Connection
 

@@ -2,7 +2,7 @@ package import Law
 package import Records
 package import Roles
 
-/// Contradiction between a document and a record that it names.
+/// Contradiction between a document and a record that it refers to.
 package struct Refutation: Sendable {
     var problem: Problem
     /// True if the document names the record by a number. Release 4 accepted such a document, so programs and files

@@ -1,4 +1,4 @@
-/// Sender of a forwarded question, as its certificate identifies it.
+/// Peer that forwarded a request, as identified by its certificate.
 package enum Asker: Hashable, Sendable {
     case territory(String)
     /// Member of the centre's group. It has already checked the rights of the officer who asks.

@@ -1,7 +1,7 @@
 import Contract
 package import Law
 
-/// Search in the journal.
+/// Conditions of an audit log query.
 package struct JournalFilter: Hashable, Sendable {
     package var officer: String?
     package var action: String?
@@ -45,7 +45,7 @@ package struct JournalFilter: Hashable, Sendable {
     }
 }
 
-/// Access or control entry in the journal.
+/// Access or control entry in the audit log.
 package struct JournalLine: Hashable, Sendable {
     package var author: String
     /// Seat of the node that wrote the line.

@@ -2,7 +2,7 @@ import Contract
 package import Law
 import Wire
 
-/// Rules for texts of the caller in the journal. No node could decode an entry with longer ones.
+/// Length limits for caller-supplied text in the audit log. No node could decode an entry that exceeds them.
 package enum JournalWords {
     /// Largest size of an officer's name, in bytes of UTF-8. The centre appends the territory that forwarded the query.
     static let officerBytes = 1 << 10

@@ -1,6 +1,6 @@
 import Contract
 
-/// Commands that replace a node of the centre that is lost or must not vote again.
+/// Commands for replacing a centre node that is lost or must not vote again.
 package struct Replacement {
     /// Name of the node that leaves.
     var former: String

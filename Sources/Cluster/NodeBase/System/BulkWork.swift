@@ -1,6 +1,6 @@
 package import Dispatch
 
-/// Priority of work that may wait: applying, preparing and index maintenance. Turns and answers to callers go first.
+/// Priority of background work: applying, preparing and index maintenance. The event loop and responses run first.
 package enum BulkWork {
     package static let priority = DispatchQoS.utility
 }

@@ -5,7 +5,7 @@ import Records
 import Storage
 import Synchronization
 
-/// Counts the officers who looked at unusually many persons today, so that an alert can call somebody.
+/// Counts the officers who read the data of unusually many persons today, for alerting.
 ///
 /// The count is cached for some minutes, because it reads a month of daily totals for each busy officer.
 package final class LookWatch: Sendable {

@@ -1,10 +1,10 @@
 import CSQLite
 import Synchronization
 
-/// Content of a database file at one moment. It is read from the file itself while turns continue.
+/// Point-in-time content of a database, read directly from its file while transactions continue.
 ///
-/// SQLite writes no newer page over one that a reader may still need: the new one waits in the write-ahead log. This
-/// reader begins when the file has the whole log. So the file does not change until `close`, and the log grows.
+/// SQLite never overwrites a page that a reader may still need: the new page stays in the write-ahead log. This reader
+/// starts once the log is fully checkpointed. The file therefore does not change until `close`, and the log grows.
 package final class HeldFile: Sendable {
     /// Connection that holds the file, and its open file. One thread at a time uses them: `isClosed` is locked for each
     /// read, and a check of the file ends before `close`. Only `sqlite3_interrupt` comes from other threads, and SQLite

@@ -50,7 +50,7 @@ package struct StagedRows: Sendable {
     }
 }
 
-/// Rows that were inserted since the last full lot. A lot becomes one run of each table.
+/// In-memory buffer (a *lot*) of newly inserted index rows. It is flushed as one sorted run for each table.
 struct StagedLot: Sendable {
     var tables: [StagedRows] = IndexTable.allCases.map { StagedRows($0) }
     /// Last entry of each author that this lot or an earlier one contains.

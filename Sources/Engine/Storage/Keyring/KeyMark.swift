@@ -1,7 +1,7 @@
 import Vault
 
-/// Fingerprint of the keys that a node cannot get again. Every new seat and every replacement of the authority changes
-/// the mark. At the centre, so does every new password and every new key of bundles. A destruction does not.
+/// Fingerprint of the keys that a node cannot obtain again. It changes with every new seat and every CA rotation. At
+/// the centre, it also changes with every new password and bundle key. Destroying personal data does not change it.
 package struct KeyMark: Hashable, Sendable {
     static let byteCount = 16
 

@@ -1,9 +1,9 @@
 package import Consensus
 
-/// Beginning of a Raft log beside a new store.
+/// Creates the Raft log of a new store.
 ///
-/// The schema of a store begins with tables in which the first programs kept their log. They are still there until the
-/// log has begun. If they are gone and the log's folder is missing, the log is known to be lost.
+/// A store's schema starts with the tables in which early versions kept their log. These tables remain until the log is
+/// created. If both the tables and the log's directory are missing, the log is known to be lost.
 package enum FirstRaftLog {
     /// Creates the log unless it has begun. A start after a crash repeats this.
     package static func begin(

@@ -25,7 +25,7 @@ package enum RaftRecord: Hashable, Sendable {
     static func tag(_ number: UInt64) -> RaftRecord { .truncate(from: LogIndex(number)) }
 }
 
-/// First record of each segment. It makes older segments unnecessary except for their entries.
+/// Header record of each segment. With it, older segments are needed only for their entries.
 package struct RaftHead: Hashable, Sendable {
     var owner: FileOwner
     /// State of the log. The frame contains the hard state, and the store knows the applied index, so both are unset

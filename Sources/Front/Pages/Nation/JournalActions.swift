@@ -1,6 +1,6 @@
 import Law
 
-/// Names of the journal's actions. `JournalTexts` has the sentences that the node writes beside them.
+/// Display names of audit log actions. `JournalTexts` has the sentences that the node stores with them.
 enum JournalActions {
     /// Actions that show persons and records. `act.naming` finds acts that name a person.
     static let looks = [

@@ -1,7 +1,7 @@
 import Contract
 import Law
 
-/// Journal of actions: officers, subjects, reasons.
+/// Audit log page: actions with their officers, subjects and reasons.
 struct JournalPage: LookPage {
     let path = "journal"
     let look = Contract.Operation.showJournal

@@ -1,9 +1,9 @@
 import Contract
 import Law
 
-/// Sentences that pages and nodes write as basis or purpose into the journal, in the language of its reader.
+/// Translates the sentences that the web UI and nodes store as basis or purpose in the audit log.
 ///
-/// A page stores its purpose in the language of the officer who looked. A node writes English.
+/// The web UI stores a purpose in the language of the officer who read the data. A node writes English.
 enum JournalTexts {
     /// Returns a basis or purpose in the language of the page. A text that an officer typed stays as it is.
     static func text(_ text: String, of action: String, _ words: LookWords) -> String {

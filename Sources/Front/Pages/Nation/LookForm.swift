@@ -1,7 +1,7 @@
 import Contract
 import Law
 
-/// Form of a page that shows personal data. Each problem is in the margin beside its field.
+/// Form for an audited read of personal data. Each validation error appears in the margin beside its field.
 struct LookForm {
     var visit: Visit
     var problems: [LookProblem] = []

@@ -1,10 +1,10 @@
 import Contract
 import Law
 
-/// Page that shows personal data.
+/// Page that shows personal data through an audited read.
 ///
-/// A GET shows a form with the reasons that the visitor's role needs. A POST asks the node once, keeps the answer and
-/// redirects to the key of the answer. Another POST can decide about a part of the answer.
+/// A GET shows a form for the reasons that the user's role must give. A POST queries the node once, caches the result
+/// and redirects to its key. A further POST can submit a decision about a part of the result.
 protocol LookPage: Page {
     /// Operation that shows the personal data. Its right says which reasons the form needs.
     var look: Contract.Operation { get }

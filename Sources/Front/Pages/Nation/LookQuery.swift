@@ -1,7 +1,7 @@
 import Contract
 import Law
 
-/// Query of an operation, from the submitted form.
+/// Query parameters of an audited read, built from the submitted form.
 enum LookQuery {
     /// Returns the given values and the reasons, without empty ones.
     static func of(_ visit: Visit, _ values: [String: String] = [:]) -> [String: String] {

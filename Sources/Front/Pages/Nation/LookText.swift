@@ -1,7 +1,7 @@
 import Contract
 import Law
 
-/// Texts and parts that all pages with personal data share.
+/// Labels and page fragments shared by all pages that show personal data.
 enum LookText {
     static func head(_ title: String, _ intro: HTML) -> HTML {
         "<div class=\"head wide\"><h1>\(title)</h1>\("<p class=\"note\">\(intro)</p>", if: !intro.isEmpty)</div>"

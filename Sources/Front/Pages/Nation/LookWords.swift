@@ -1,7 +1,7 @@
 import Contract
 import Law
 
-/// Names of codes in the language of a visit. Each is from the newest edition that has the code.
+/// Display names of codes in the user's language. Each comes from the newest edition that defines the code.
 struct LookWords {
     let visit: Visit
 

@@ -1,5 +1,5 @@
-/// Pages for all officers and for operators: help and the state of the cluster. The sign-in is not in this list,
-/// because it has no visitor yet.
+/// Site-wide pages for all officers and operators: help and cluster status. The sign-in page is not listed, because it
+/// has no authenticated user.
 enum HousePages {
     static let all: [any Page] = [
         Help(), HelpOnRules(), HelpOnRule(), EditionsPage(), PasswordPage(), Cluster(), ClusterMembers(),

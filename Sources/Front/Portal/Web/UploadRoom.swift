@@ -1,9 +1,9 @@
 import Contract
 import Synchronization
 
-/// Memory for the files that officers are sending at present, so that many large files cannot exhaust the node.
+/// Memory budget for uploads in progress, so that many large files cannot exhaust the node's memory.
 ///
-/// A file needs its room from the first byte until the page has answered. After that, `Imports` limits the rows.
+/// A file holds its reservation from the first byte until the response. After that, `Imports` limits the rows.
 final class UploadRoom: Sendable {
     private struct Taken {
         var all = 0

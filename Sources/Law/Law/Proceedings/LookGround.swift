@@ -1,7 +1,7 @@
-/// Ground of a look at personal data. The officer states it as the purpose.
+/// Legal purpose of an audited read, as stated by the officer.
 ///
-/// The list alone decides whether the person may learn who looked and why. A text that an officer typed can warn a
-/// suspect, or name somebody else.
+/// Only the list of purposes determines whether a person may learn who read their data and why. An officer's free text
+/// could warn a suspect or name a third party.
 package struct LookGround: Hashable, Sendable {
     /// Name of the ground in the journal. It never changes.
     package let code: String

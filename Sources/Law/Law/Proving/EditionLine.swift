@@ -1,5 +1,5 @@
-/// Compares an edition with the others of a catalogue. Each edition is a whole copy of the law, so only this comparison
-/// makes them one line: every stored card stays readable, and a later edition does not undo an earlier one by mistake.
+/// Validates an edition against the others in a catalogue. Each edition is a full copy of the law, so only this check
+/// keeps the sequence consistent: stored cards stay readable, and no edition reverts an earlier one by mistake.
 struct EditionLine {
     let edition: Edition
     let base: Catalogue

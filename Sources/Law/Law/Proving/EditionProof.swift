@@ -1,7 +1,7 @@
 import JSON
 
-/// Checks an edition before it is used: alone, and together with the others (`EditionLine`). Loading already checks
-/// that every reference resolves and that every label has three languages.
+/// Validates an edition before use, both alone and against the others (`EditionLine`). Loading already checks that
+/// every reference resolves and that every label has three languages.
 package struct EditionProof {
     let source: EditionSource
     let base: Catalogue

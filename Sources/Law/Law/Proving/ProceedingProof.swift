@@ -1,4 +1,4 @@
-/// Checks files of proceedings beyond their references.
+/// Validates the files that define proceedings, beyond checking their references.
 struct ProceedingProof {
     let edition: Edition
     /// Roots of the files, in the order of `edition.proceedings`.

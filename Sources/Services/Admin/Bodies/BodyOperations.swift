@@ -14,7 +14,8 @@ import TerritoryShard
 package import Uplink
 import Wire
 
-/// Operations about bodies: opening, closing, a new node, a cap for the line, and the transfer of records.
+/// Operations on territorial offices: opening, closing, assigning a new node, capping bandwidth and transferring
+/// records.
 package struct BodyOperations {
     let store: CentreStore
     let law: LawInForce

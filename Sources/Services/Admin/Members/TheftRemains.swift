@@ -9,8 +9,8 @@ import Roles
 import StoreBase
 import Vault
 
-/// Steps that are left after a replacement of the authority. Until each is done, the thief of a node of the centre
-/// keeps a way in, or a node cannot be restored.
+/// Steps that remain after a CA rotation. Until all are done, a stolen centre node still gives access, or a node cannot
+/// be restored.
 struct TheftRemains {
     /// Node of a territory that is in use.
     struct Seat {

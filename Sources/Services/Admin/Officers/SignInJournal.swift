@@ -3,7 +3,7 @@ package import NodeBase
 package import Replication
 import Roles
 
-/// Journal of a node, for lines that name no person of a record, such as those about sign-ins.
+/// A node's audit log for entries that concern no person in a record, such as sign-ins.
 package protocol SignInJournal: Sendable {
     /// Writes a line. `caller.purpose` says what happened.
     func write(_ action: String, _ caller: Caller) async throws(NodeError)
@@ -15,7 +15,7 @@ extension TerritoryJournal: SignInJournal {
     }
 }
 
-/// Journal of the centre. Only the leader can write it, so another node of the centre sends the line to the leader.
+/// The centre's audit log for sign-ins. Only the leader can append, so other centre nodes forward entries to it.
 package struct CentreSignInJournal: SignInJournal {
     let acts: CentreActs
     let peers: Peers

@@ -9,7 +9,7 @@ package import Replication
 import Roles
 import Storage
 
-/// The journal as the centre shows it: lines of the centre and of all territories.
+/// Audit log queries at the centre. They cover the entries of the centre and of all territories.
 package struct JournalQueries {
     let store: CentreStore
     let node: CentreNode

@@ -9,7 +9,7 @@ import Storage
 import StoreBase
 import Wire
 
-/// Acts that begin and continue a matter of personal data. Each is checked, and then committed as a decision.
+/// Official orders that open or advance a restriction case. Each is validated, then committed as a decision.
 package struct MatterActs {
     let store: CentreStore
     let law: LawInForce

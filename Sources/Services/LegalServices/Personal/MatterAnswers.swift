@@ -7,7 +7,7 @@ package import Records
 import Storage
 import StoreBase
 
-/// Matters of personal data as officers see them: state, concerned records, and progress of the nodes.
+/// Views of restriction cases for officers: state, affected records, and each node's progress.
 package struct MatterAnswers {
     let store: CentreStore
     let law: LawInForce

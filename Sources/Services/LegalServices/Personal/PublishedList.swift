@@ -161,7 +161,7 @@ package struct PublishedList {
     }
 }
 
-/// Persons whom the journal already names today as shown to an officer in the public list.
+/// Persons in the public list for whom today's audit log already records a read by a given officer.
 package final class PublishedLooks: Sendable {
     private let known = Mutex<(day: Day, looks: [String: Set<SubjectNumber>])>((Day(0), [:]))
 

@@ -4,8 +4,8 @@ import Synchronization
 
 /// Audit log entries for feeds and exports. Their rows can identify a person, so an entry must cover each page.
 ///
-/// A feed has hundreds of pages. Its first page always gets a line, which covers the later pages for an hour. A program
-/// that leaves the first page out, or asks another node, gets a line at its first page there.
+/// A feed has hundreds of pages. Its first page always gets an entry, which covers the later pages for an hour. A
+/// client that skips the first page, or switches to another node, gets an entry for the first page that it reads there.
 final class FeedJournal: Sendable {
     /// Time for which a line covers further pages, in milliseconds.
     private static let span: UInt64 = 3_600_000

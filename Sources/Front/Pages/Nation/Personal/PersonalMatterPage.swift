@@ -1,7 +1,7 @@
 import Contract
 import Law
 
-/// Page of a block or a hold of personal data: state, holders and possible acts.
+/// Page for one restriction or hold of personal data: its state, its holders and the available orders.
 struct PersonalMatterPage: Page {
     let path = "personal/{matter}"
     let operations = [Contract.Operation.showPersonal]

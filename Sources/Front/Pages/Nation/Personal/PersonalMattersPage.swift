@@ -1,8 +1,8 @@
 import Contract
 import Law
 
-/// Blocks, destructions and holds of personal data. Blocks that wait too long for a decision come first, the oldest
-/// before the others, and then the newest matters. The list names no person.
+/// Lists restrictions, destructions and holds of personal data. Restrictions with an overdue decision come first,
+/// oldest first. The other cases follow, newest first. The list names no person.
 struct PersonalMattersPage: Page {
     let path = "personal"
     let operations = [Contract.Operation.listPersonal]
