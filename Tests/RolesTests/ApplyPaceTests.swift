@@ -11,7 +11,7 @@ import Wire
     private let act = OwnAct.access(
         AccessEntry(officer: "root@socket", action: "person.find", subjects: [7], position: 1, block: nil))
 
-    /// Returns a leading centre that has received 3,000 entries of 1 kB on one line.
+    /// Returns a leading centre that has received 3,000 entries of 1 kB on one connection.
     private func backlog() throws -> CentreBench {
         var bench = try CentreBench(pace: .unknown)
         bench.give(.tick)
@@ -44,7 +44,7 @@ import Wire
         #expect(bench.toApply.count > count && bench.toApply[count].cost < 1_000, "the act is the next entry")
     }
 
-    /// The transaction can still be undone, and readers do not see it.
+    /// The transaction can still roll back, and readers do not see it.
     @Test func progressAnswersNoCallerAndAcknowledgesNoEntry() throws {
         var bench = try backlog()
         bench.give(.submit(Ticket(1), [act]), .read(Ticket(2)))
@@ -60,7 +60,7 @@ import Wire
         #expect(!bench.frontiers(Session(1)).isEmpty && bench.centre.awaitedIndex == nil)
     }
 
-    /// After a full disk the applier works through the same entries again.
+    /// After a full disk the applier processes the same entries again.
     @Test func aRepeatedReportMakesNoMoreRoom() throws {
         var bench = try backlog()
         let report = progress(bench.toApply[0], bytesPerMillisecond: 100)

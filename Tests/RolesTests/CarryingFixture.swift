@@ -12,7 +12,7 @@ struct CarryingBench {
 
     var centre: CentreBench
     var role: Territory
-    /// The node's copy of the other log, and the entries that it has set aside.
+    /// The node's copy of the other log, and the entries that it has quarantined.
     var copy: [[UInt8]]
     var aside: [[UInt8]] = []
     /// The centre's entries of the other log.
@@ -88,7 +88,7 @@ struct CarryingBench {
         settle()
     }
 
-    /// Opens the node's session. Runs until `stop` is true, or until both sides rest.
+    /// Opens the node's session. Runs until `stop` is true, or until both sides are idle.
     mutating func connect(until stop: (CarryingBench) -> Bool = { _ in false }) {
         let peer = CentrePeer(name: "kz-75-2", territory: "KZ-75")
         centre.give(.linkUp(session, peer, pass: Array(repeating: 4, count: 16)))

@@ -59,7 +59,7 @@ struct CentreBundleTests {
         #expect(bench.seats[0].frontier == 2)
     }
 
-    /// The node has no line, so it can never report the numbers that it received from the lost centre.
+    /// The node is offline, so it can never report the numbers that it received from the lost centre.
     @Test func afterALossABundleIsTakenOnceAnOperatorDoesNotWaitForTheNode() throws {
         var chain = genesis
         let batch = CentreBench.batch(after: &chain, entries: [[1], [2]])

@@ -59,7 +59,7 @@ struct CentreBench {
         centre = try Centre(start)
     }
 
-    /// First day after which something must be judged, as the store reports it.
+    /// Earliest pending deadline, as the store reports it.
     var nextDue: Day?
 
     var moment: Moment { Moment(wallMilliseconds: 1_772_521_200_000 + now + ahead, steadyMilliseconds: now) }
@@ -193,7 +193,7 @@ struct CentreBench {
 
     // MARK: A territory
 
-    /// Connects the territory's node with a hello that shows `pass`. The new pass consists of the byte `drawn`.
+    /// Connects the territory's node with a hello that presents `pass`. The new session token repeats the byte `drawn`.
     mutating func link(
         _ session: Session, pass: [UInt8] = [], drawn: UInt8 = 1, last: UInt64? = nil, digest: Digest? = nil,
         place: Int = 0, key: Digest? = nil

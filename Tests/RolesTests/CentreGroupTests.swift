@@ -88,7 +88,7 @@ struct CentreGroupTests {
             .peer(RaftMessage(from: 7, to: 1, term: Term(9), body: .heartbeat(.init(commit: 0, told: 0, round: 1)))))
         #expect(refusals(bench) == [7, 7] && bench.centre.refusedMessages == 2)
         #expect(bench.centre.isLeader && bench.centre.standing.term == term)
-        // Without a leader, the unknown member may have been added while this node was away.
+        // Without a leader, the unknown member may have been added while this node was offline.
         let silent = try CentreBench()
         #expect(!silent.centre.isUnknown(7) && bench.centre.isUnknown(7) && !bench.centre.isUnknown(1))
     }
@@ -109,7 +109,7 @@ struct CentreGroupTests {
         #expect(bench.centre.replica.baseMark.index <= bench.centre.applied)
     }
 
-    /// Regression: a voter that was away for some minutes under load needed a copy of the whole store.
+    /// Regression: a voter that was offline for some minutes under load needed a snapshot.
     @Test func theLogIsKeptForAVoterThatIsAwayUpToALimit() throws {
         var bench = try CentreBench(voters: [1, 2, 3], logStep: 1, stepsForAbsent: 100)
         bench.lead()
@@ -135,7 +135,7 @@ struct CentreGroupTests {
         #expect(CentreStart.Log(store: UInt64(gigabytes) << 30).stepsForAbsent == steps)
     }
 
-    /// Otherwise the member would need a copy after the next change of the leader.
+    /// Otherwise the member would need a snapshot after the next change of the leader.
     @Test func aFollowerKeepsTheLogForAVoterThatIsAway() throws {
         var bench = try CentreBench(voters: [1, 2, 3], logStep: 1, stepsForAbsent: 100)
         bench.lead()
@@ -158,7 +158,7 @@ struct CentreGroupTests {
         #expect(bench.centre.replica.baseMark.index > begin)
     }
 
-    /// Regression: a copy of an earlier lead, or of another node, was useless when its follower had installed it.
+    /// Regression: a snapshot of an earlier term, or of another node, was useless when its follower had installed it.
     @Test func theLogIsKeptFromTheOldestCopyOn() throws {
         var bench = try leading(logStep: 1)
         func change(_ numbers: Range<UInt64>) {
@@ -179,7 +179,7 @@ struct CentreGroupTests {
         #expect(bench.centre.replica.baseMark.index > copied)
     }
 
-    /// Regression: a centre that led again had cut the log behind a copy that a follower was still fetching.
+    /// Regression: a centre that led again had compacted the log behind a snapshot that a follower was still fetching.
     @Test func theLogIsKeptForACopyThroughALostLead() throws {
         var bench = try leading(logStep: 1)
         bench.give(.change(Ticket(5), [.addLearner(2)]))
@@ -206,7 +206,7 @@ struct CentreGroupTests {
         #expect(bench.centre.replica.baseMark.index > held)
     }
 
-    /// The mark of the first copy is so old that it no longer counts.
+    /// The mark of the first snapshot is so old that it no longer counts.
     @Test(arguments: [false, true]) func theLogIsKeptForTheNewestCopy(isInANewLead: Bool) throws {
         var bench = try CentreBench(voters: [1, 2, 3], logStep: 1)
         func act(_ number: Int) {

@@ -5,7 +5,7 @@ import Testing
 import Uplink
 import Wire
 
-/// The start entry of a leader names its salt, so it must precede every entry that is sealed under that salt.
+/// The start entry of a leader names its salt, so it must precede every entry that is encrypted with that salt.
 struct CentreLeadTests {
     private let query = OwnAct.access(
         AccessEntry(officer: "root@socket", action: "person.find", subjects: [7], position: 1, block: nil))
@@ -39,7 +39,7 @@ struct CentreLeadTests {
         let voted = bench.centre.step([.tick], moment: bench.moment)
         let elected = bench.centre.step([.stored(try #require(voted.persist.last).token)], moment: bench.moment)
         #expect(bench.centre.isLeader)
-        // The next turn contains an act, but the start entry is not in the log yet.
+        // The next turn contains an operation, but the start entry is not in the log yet.
         let following = [CentreInput.submit(Ticket(4), [query]), .stored(try #require(elected.persist.last).token)]
         bench.give(following)
         #expect(own(bench).prefix(2) == ["started 77", "access"])
@@ -83,7 +83,7 @@ struct CentreLeadTests {
         let isOpened = { (bench: CentreBench) in
             bench.effectsAfterCommit.contains { if case .opened = $0 { true } else { false } }
         }
-        // Before it has applied its log, a new leader does not know the last number or stamp.
+        // Before it has applied its log, a new leader does not know the last number or timestamp.
         #expect(own(bench) == [])
         bench.give(.applied(bench.applyHeld()))
         #expect(own(bench) == ["started 77"])

@@ -6,7 +6,7 @@ import Uplink
 import Vault
 import Wire
 
-/// Order in which batches and acts enter the log.
+/// Order in which batches and operations enter the log.
 @Suite struct CentreQueueTests {
     private let query = OwnAct.access(
         AccessEntry(officer: "root@socket", action: "person.find", subjects: [7], position: 1, block: nil))
@@ -23,7 +23,7 @@ import Wire
         return bench
     }
 
-    /// Sends batches on one line, each with six entries and 900 kB.
+    /// Sends batches on one connection, each with six entries and 900 kB.
     private func send(_ count: Int, of place: Int, _ chains: inout [LogChain], _ bench: inout CentreBench) {
         for _ in 0..<count {
             let batch = CentreBench.batch(
@@ -45,7 +45,7 @@ import Wire
         var bench = try bench(lines: 3)
         var chains = bench.seats.map { LogChain.genesis(cluster: CentreBench.cluster, author: $0.author.number) }
         bench.appliesAtOnce = false
-        // The first line has the log to itself. Then two more lines follow, and all three wait for room.
+        // The first connection has the log to itself. Then two more connections follow, and all three wait for room.
         send(4, of: 0, &chains, &bench)
         #expect(authors(toApplyIn: bench) == [2, 2, 2, 2, 2, 2])
         send(3, of: 1, &chains, &bench)
@@ -93,7 +93,7 @@ import Wire
         #expect(bench.answers(Ticket(1)).count == 1)
     }
 
-    /// An act is applied after all earlier proposals, so this limits its wait.
+    /// An operation is applied after all earlier proposals, so this limits its wait.
     @Test func proposalsUnderWayStayWithinTheLimit() throws {
         var bench = try bench(lines: 1)
         var chain = LogChain.genesis(cluster: CentreBench.cluster, author: CentreBench.territory.number)
@@ -105,7 +105,7 @@ import Wire
         #expect(underWay <= CentreTurnLimits.proposedBytes + 1_000)
     }
 
-    /// Every entry of the log costs a write on each voter, so waiting acts share one.
+    /// Every entry of the log costs a write on each voter, so waiting operations share one.
     @Test func actsThatWaitForEarlierOnesShareTheNextEntry() throws {
         var bench = try bench(lines: 1)
         func written(_ tickets: ClosedRange<UInt64>) -> [LogWrite] {
@@ -116,7 +116,7 @@ import Wire
         let second = written(6...6)
         #expect(second.flatMap(\.entries).count == 1, "three acts no longer wait")
         #expect(written(7...7).isEmpty, "one act waits while six are uncommitted")
-        // Acts wait for the commit of earlier ones, but not until they are applied.
+        // Operations wait for the commit of earlier ones, but not until they are applied.
         let stored = second.map { CentreInput.stored($0.token) }
         #expect(bench.centre.step(stored, moment: bench.moment).apply.flatMap(\.entries).count == 2)
         #expect(bench.centre.step([], moment: bench.moment).persist.flatMap(\.entries).count == 1)
@@ -147,7 +147,7 @@ import Wire
         #expect(step([entry(5)]) == 2, "many committed bytes do not wait for a tick")
     }
 
-    /// The data were read before the access entry, so earlier entries need not be applied.
+    /// The data were read before the audit entry, so earlier entries need not be applied.
     @Test func anAuditedReadIsAnsweredAtCommit() throws {
         var bench = try bench(lines: 1)
         bench.appliesAtOnce = false

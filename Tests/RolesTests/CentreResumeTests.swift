@@ -5,10 +5,10 @@ import Testing
 import Uplink
 import Vault
 
-/// Resumption after a break: a territory's end of the link and the centre's role, with a line that can break at any
-/// time.
+/// Resumption after a break: a territory's end of the link and the centre's role, with a connection that can break at
+/// any time.
 struct CentreResumeTests {
-    /// Line that delivers complete messages in order. A break loses all messages in flight.
+    /// Connection that delivers complete messages in order. A break loses all messages in flight.
     private struct Broken {
         var bench: CentreBench
         let log: [[UInt8]]
@@ -66,7 +66,7 @@ struct CentreResumeTests {
             perform(sender.connected(hello, now: bench.now))
         }
 
-        /// Breaks the line.
+        /// Breaks the connection.
         ///
         /// - Parameter noticed: true if the centre notices the break at once; otherwise it does after the node has
         ///   connected again, and the hello waits until then.
@@ -155,7 +155,7 @@ struct CentreResumeTests {
         }
     }
 
-    /// The line breaks repeatedly while the log is sent. At random, the centre notices a break or not.
+    /// The connection breaks repeatedly while the log is sent. At random, the centre notices a break or not.
     @Test func batchesReceivedBeforeABreakAreNeverSentAgain() throws {
         var breaks = 0
         var batches = 0

@@ -49,7 +49,7 @@ struct CentreTests {
         #expect(turn.effectsAfterCommit.contains { if case .send(session, .welcome) = $0 { true } else { false } })
     }
 
-    /// The difference between two clocks once ended the process if one of them stood beyond the year 292 million.
+    /// Regression: subtracting two clocks crashed the process if one was beyond the year 292 million.
     @Test func aTerritoryWithAnImpossibleClockIsServed() throws {
         var bench = try leading()
         bench.link(session)

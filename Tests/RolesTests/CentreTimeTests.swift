@@ -5,7 +5,7 @@ import Roles
 import Testing
 import Wire
 
-/// The end of a grace is decided in the log: when the awaited day is over, the leader proposes the time.
+/// A grace period expires through the log: when its last day is over, the leader proposes the time.
 struct CentreTimeTests {
     /// Returns the days of all proposals that contain only the time.
     private func times(_ bench: CentreBench) -> [Day] {

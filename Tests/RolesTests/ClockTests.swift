@@ -90,7 +90,7 @@ struct ClockTests {
         #expect(year1 == nil && year2 == 2026)
     }
 
-    /// The centre's certificate seems to have ended, so no line opens. Only the time arrives.
+    /// The centre's certificate seems to have expired, so no connection opens. Only the time arrives.
     @Test func noNumberIsAssignedIfTheCentreShowsWithoutALineThatTheClockIsAYearAhead() {
         var bench = TerritoryBench()
         let year1 = year("a", &bench)
@@ -131,7 +131,7 @@ struct ClockTests {
         #expect(year7 == 2027)
     }
 
-    /// While a virtual machine is paused, its steady clock stands still. The wall clock is set right afterwards.
+    /// While a virtual machine is paused, its monotonic clock stands still. The wall clock is set right afterwards.
     @Test func aMachineThatPausedForDaysWithoutALineStillRegisters() {
         var (bench, _) = welcomed()
         _ = bench.run(.linkDown(Session(1)))
@@ -167,7 +167,7 @@ struct ClockTests {
         #expect(year9 == 2026)
     }
 
-    /// The stamps are then only hours ahead. Without another clock, that does not show which time is right.
+    /// The timestamps are then only hours ahead. Without another clock, that does not show which time is right.
     @Test func aClockThatTheCentreConfirmsSetsTheYearAtOnce() {
         let (hour, newYear) = (Self.day / 24, UInt64(1_798_743_600_000))
         var bench = TerritoryBench()

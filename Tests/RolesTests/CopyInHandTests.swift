@@ -4,7 +4,7 @@ import Testing
 import Vault
 import Wire
 
-/// Copies at a follower during a change of leader. Each leader has a copy of the same store.
+/// Snapshots at a follower during a change of leader. Each leader has a snapshot of the same store.
 struct CopyInHandTests {
     private static func copy(_ index: UInt64) -> StoreCopy {
         StoreCopy(

@@ -5,7 +5,7 @@ import Testing
 import Vault
 import Wire
 
-/// Copies of the leader's store for followers that need one.
+/// Snapshots for followers that need one.
 struct CopyOffersTests {
     private static func copy(_ index: UInt64) -> StoreCopy {
         StoreCopy(
@@ -50,7 +50,7 @@ struct CopyOffersTests {
         #expect(tick(&offers, after: .seconds(7), caughtUp: [2, 3]) == [])
     }
 
-    /// Regression: such a follower got no copy during the whole lead.
+    /// Regression: such a follower got no snapshot during the whole term.
     @Test func aFollowerThatNeedsACopyLaterGetsTheNextOne() {
         var offers = CopyOffers(now: now)
         offers.needed(by: 2)
@@ -61,7 +61,7 @@ struct CopyOffersTests {
         #expect(changing(&offers) { $0.made(copy, now: now + .seconds(1)) } == [.offer(copy, to: 3)])
     }
 
-    /// Regression: the leader offered the deleted copy until the end of its lead.
+    /// Regression: the leader offered the deleted snapshot until the end of its term.
     @Test func aFollowerWhoseCopyIsReplacedGetsTheNewOne() {
         var offers = CopyOffers(now: now)
         offers.needed(by: 2)
@@ -92,7 +92,7 @@ struct CopyOffersTests {
         #expect(changing(&offers) { $0.made(next, now: now + .seconds(21)) } == [.offer(next, to: 2)])
     }
 
-    /// A follower can refuse such a copy without an answer.
+    /// A follower can refuse such a snapshot without an answer.
     @Test func aCopyThatTheLogNoLongerContinuesIsReplaced() {
         var offers = CopyOffers(now: now)
         offers.needed(by: 2)
@@ -105,7 +105,7 @@ struct CopyOffersTests {
         #expect(changing(&offers) { $0.made(next, now: now + .seconds(2)) } == [.offer(next, to: 2)])
     }
 
-    /// Regression: a destruction of personal data cut the log, and a transfer of hours began again.
+    /// Regression: a destruction of personal data compacted the log, and a transfer of hours began again.
     @Test func theLogBehindACopyIsNeededUntilItsFollowersHaveCaughtUp() {
         var offers = CopyOffers(now: now)
         let (head, later) = (copy.head.mark.index, copy.head.mark.index.next)
@@ -124,7 +124,7 @@ struct CopyOffersTests {
         #expect(!offers.needsLog(before: later, now: now + .seconds(3_200)))
     }
 
-    /// Regression: the new leader cut the log while the follower installed the copy of the former leader.
+    /// Regression: the new leader compacted the log while the follower installed the snapshot of the former leader.
     @Test func theLogBehindACopyOfAFormerLeaderIsNeededWhileItIsInstalled() {
         var offers = CopyOffers(now: now)
         let later = copy.head.mark.index.next
@@ -177,7 +177,7 @@ struct CopyOffersTests {
         #expect(!changing(&offers) { $0.wanted(copy.digest, offset: 5, by: 2, now: now + .seconds(112)) })
     }
 
-    /// Regression: the copy was deleted before the leader knew that the follower needs it, and a transfer of hours
+    /// Regression: the snapshot was deleted before the leader knew that the follower needs it, and a transfer of hours
     /// began again.
     @Test func aLeaderThatLeadsAgainKeepsItsCopyWhileFollowersFetchIt() {
         var offers = CopyOffers(now: now)

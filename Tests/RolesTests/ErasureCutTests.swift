@@ -2,7 +2,7 @@ import Consensus
 import Roles
 import Testing
 
-/// Time at which a node of the centre cuts its log behind a destruction.
+/// When a centre node compacts its log past an erasure of personal data.
 struct ErasureCutTests {
     private let now = ContinuousClock.now
 

@@ -6,7 +6,7 @@ import Uplink
 import Vault
 import Wire
 
-/// Voters whose appliers can fail or hang. Voter 1 leads at first. Sets contain places in `benches`.
+/// Voters whose appliers can fail or hang. Voter 1 leads at first. Sets contain indices in `benches`.
 private struct Voters {
     var benches: [CentreBench]
     /// Voters that fail at every batch.

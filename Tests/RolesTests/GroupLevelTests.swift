@@ -45,7 +45,7 @@ struct GroupLevelTests {
         #expect(bench.level == .fifth)
     }
 
-    /// No member with a program from before level 4 can take part, so the others need not wait for it.
+    /// No member with a version from before level 4 can take part, so the others need not wait for it.
     @Test func aGroupOfAnEarlierReleaseRisesWithoutADisconnectedMember() throws {
         var bench = try CentreBench(level: .first, highest: .fourth)
         bench.give(.tick)
@@ -82,7 +82,7 @@ struct GroupLevelTests {
         #expect(bench.centre.replica.membership.learners == [3])
     }
 
-    /// A change and a raise in one turn must not add a member that does not support the new level.
+    /// A change and a level upgrade in one turn must not add a member that does not support the new level.
     @Test func aChangeAndARaiseInOneTurnRespectEachOther() throws {
         var adding = try CentreBench(level: .fourth)
         adding.give(.tick)
@@ -106,7 +106,7 @@ struct GroupLevelTests {
         #expect(bench.centre.replica.membership.learners == [2])
     }
 
-    /// Regression: such a query was answered, but every voter skipped its access entry.
+    /// Regression: such a query was answered, but every voter skipped its audit entry.
     @Test func anEntryThatVotersCannotDecodeIsNotProposed() throws {
         var bench = try CentreBench()
         bench.give(.tick)

@@ -15,7 +15,7 @@ struct IndexingTests {
         return bench
     }
 
-    /// A clerk can look at cards meanwhile.
+    /// A clerk can read cards meanwhile.
     @Test func aTerritoryRecordsAccessesButNoDocumentsUntilItsIndexIsComplete() {
         var bench = territory(.unconfirmed)
         #expect(bench.submit(TerritoryBench.draft("a")) == [.unavailable(.indexing)])

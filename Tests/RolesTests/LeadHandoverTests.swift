@@ -7,7 +7,7 @@ private struct Voters {
     var benches: [CentreBench] = []
     /// Obstacle of each voter, as it reports it. Voter 1 comes first.
     var obstacles: [LeadObstacle?]
-    /// True if the voters report no obstacle, as programs below level 5 do.
+    /// True if the voters report no obstacle, as versions below level 5 do.
     var hideObstacles = false
     /// Leaders in the order of their terms.
     private(set) var leaders: [ReplicaID] = []
@@ -102,7 +102,7 @@ private struct Voters {
         #expect(voters.benches[2].centre.openTerm != nil)
     }
 
-    /// Each voter believes that the others are better off.
+    /// Each voter believes that the others are healthier.
     @Test func wrongReportsGiveEachVoterOneElectionAMinute() throws {
         var voters = try Voters([.incompleteIndex, .incompleteIndex, .incompleteIndex])
         voters.hideObstacles = true

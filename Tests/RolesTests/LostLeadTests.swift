@@ -6,7 +6,7 @@ import Uplink
 import Vault
 import Wire
 
-/// Loss of the lead: all callers are answered, and nothing delays the next lead.
+/// Loss of leadership: all callers are answered, and nothing delays the next term.
 struct LostLeadTests {
     private let query = OwnAct.access(
         AccessEntry(officer: "root@socket", action: "person.find", subjects: [7], position: 1, block: nil))
@@ -45,7 +45,7 @@ struct LostLeadTests {
             bench.give(tickets.map { .submit(Ticket($0), [query]) })
         }
         #expect(bench.centre.replica.lastMark.index.number == before.index.number + 4)
-        // The next lead replaces three of the four entries: by the other leader's entry, a no-op and its own start
+        // The next term replaces three of the four entries: by the other leader's entry, a no-op and its own start
         // entry.
         bench.loseLead(after: before)
         bench.lead()

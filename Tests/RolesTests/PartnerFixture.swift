@@ -16,7 +16,7 @@ struct PartnerBench {
         var answers: [UInt64: [SubmitOutcome]] = [:]
         var recorded: Set<UInt64> = []
         var remarks: [String] = []
-        /// False for a node that takes no turns. Its connections stay open.
+        /// False for a node that is stalled. Its connections stay open.
         var runs = true
         var clockLead: UInt64 = 0
 
@@ -144,7 +144,7 @@ struct PartnerBench {
         for case .former(let entry, _) in turn.taken {
             node.copied.append(entry)
             guard var indexed = entry.indexed else { continue }
-            // A node opens the block here. All drafts of these tests that get this far have the content 1.
+            // A real node decrypts the block here. All drafts of these tests that get this far have the content 1.
             if indexed.document.at == entry.at { indexed.document.content = Token(high: 1, low: 0) }
             node.index[indexed.identity] = indexed.document
         }

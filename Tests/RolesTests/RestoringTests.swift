@@ -162,7 +162,7 @@ struct RestoreStory {
     var faults: [String] = []
     /// The centre's log of the old author.
     private(set) var centre: [[UInt8]] = []
-    /// Entries that only the copy has, at places where the centre has others.
+    /// Entries that only the copy has, at indices where the centre has others.
     private(set) var suffix: [UInt64: Entry] = [:]
     private(set) var entries: [LogAddress: [UInt8]] = [:]
     private(set) var session = Session(1)
@@ -308,7 +308,7 @@ struct RestoreStory {
         }
     }
 
-    // MARK: The line
+    // MARK: The connection
 
     /// Starts a session and returns the request for a former log. Nil if there is none, or if a turn was lost.
     mutating func connect() -> FormerLogRequest? {

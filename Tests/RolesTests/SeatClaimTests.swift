@@ -4,7 +4,7 @@ import Testing
 import Uplink
 import Vault
 
-/// Hellos and requests for a new seat that show the newest pass while another session of the log is open.
+/// Hellos and requests for a new seat that show the newest session token while another session of the log is open.
 struct SeatClaimTests {
     private let open = Session(1)
     private let claiming = Session(2)

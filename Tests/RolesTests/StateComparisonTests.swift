@@ -24,7 +24,7 @@ struct StateComparisonTests {
 
     @Test func theVoterThatDiffersFromMostTakesACopy() {
         #expect(finding([1: [(16, 5)], 2: [(16, 9)], 3: [(16, 5)]]) == .strays([2], at: 16))
-        // Voter 2 is away, and the others agree. A learner is compared, too, but its answer does not count.
+        // Voter 2 is offline, and the others agree. A learner is compared, too, but its answer does not count.
         #expect(finding([1: [(16, 5)], 3: [(16, 5)], 4: [(16, 7)]]) == .strays([4], at: 16))
         #expect(finding([1: [(16, 5)], 4: [(16, 7)]]) == nil)
     }
@@ -45,7 +45,7 @@ struct StateComparisonTests {
             }
         }
         #expect(comparison.finding(among: Self.voters) == .strays([2], at: 32))
-        // The copy is from before the last position.
+        // The snapshot is from before the last position.
         comparison.note([StateSum(index: 16, sum: 16)], of: 2)
         #expect(comparison.finding(among: Self.voters) == nil)
     }

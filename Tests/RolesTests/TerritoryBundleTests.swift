@@ -61,7 +61,7 @@ struct TerritoryBundleTests {
         #expect(outcomes(later) == [.stored] && later.taken.count == 1)
     }
 
-    /// The receipt would refer to entries that are about to be set aside, and would not be repeated.
+    /// The receipt would refer to entries that are about to be quarantined, and would not be repeated.
     @Test func aReceiptsDownlinkWaitsUntilTheFormerLogsAreWhole() {
         var state = Territory.genesis(of: Bench.seat)
         state.formers = [
@@ -110,7 +110,7 @@ struct TerritoryBundleTests {
         #expect(!bench.role.state.awaitsDownlink && bench.role.state.mustRebuildIndex)
     }
 
-    /// A batch brings the last missing entry. A welcome sets aside an entry that the centre never received.
+    /// A batch brings the last missing entry. A welcome quarantines an entry that the centre never received.
     @Test(arguments: [true, false])
     func aNodeRequestsTheDownlinkIfAReceiptCompletesItsFormerLogsWhileItConnects(byBatch: Bool) throws {
         let start = LogChain.genesis(cluster: Bench.seat.cluster, author: 2).digest
@@ -164,8 +164,8 @@ struct TerritoryBundleTests {
         #expect(bench.role.state.fence == "a copy")
     }
 
-    /// The line has sent fewer items than the receipt contained. The centre refuses an acknowledgement of items that it
-    /// has not sent.
+    /// The connection has sent fewer items than the receipt contained. The centre refuses an acknowledgement of items
+    /// that it has not sent.
     @Test func aLineGetsAcknowledgementsOnlyForItemsThatItSent() {
         var bench = Bench()
         _ = bench.submit(Bench.draft("a"), Bench.draft("b"))

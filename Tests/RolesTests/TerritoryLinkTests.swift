@@ -80,7 +80,7 @@ import Wire
         #expect(gap.effectsAfterCommit.contains { if case .close = $0 { true } else { false } })
     }
 
-    /// The centre may have other entries at these places. Their receipts would be stored for the wrong entries.
+    /// The centre may have other entries at these indices. Their receipts would be stored for the wrong entries.
     @Test func downlinkItemsWaitUntilBothLogsAreCompared() {
         var bench = Bench()
         _ = bench.submit(Bench.draft("a"), Bench.draft("b"))

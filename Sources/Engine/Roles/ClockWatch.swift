@@ -1,29 +1,29 @@
-/// Check of this machine's clock against other clocks, or without them against the last entry.
+/// Checks this machine's clock against other clocks, or without them against the last entry.
 ///
-/// A clock that runs years ahead would put wrong years into numbers and end periods too early. Nothing can correct that
-/// later. A clock that is behind is harmless, because stamps continue from the last entry.
+/// A clock that runs years ahead would put wrong years into numbers and expire deadlines too early. Nothing can correct
+/// that later. A clock that is behind is harmless, because timestamps continue from the last entry.
 package struct ClockWatch: Hashable, Sendable {
-    /// Lead over the other clocks from which the node assigns no numbers and does not become leader.
+    /// A node whose clock is further ahead of the others assigns no numbers and does not become leader.
     package static let wrongMilliseconds: Int64 = 86_400_000
     /// Difference from the other clocks from which the operator is warned.
     package static let remarkMilliseconds: Int64 = 5 * 60_000
-    /// Largest distance from the last entry at which a node without a line still trusts its clock.
+    /// Largest distance from the last entry at which an offline node still trusts its clock.
     package static let silentMilliseconds: UInt64 = 400 * 86_400_000
     /// The first day of 2026. No entry is older, so a clock before that day is wrong.
     static let firstCredibleMilliseconds: UInt64 = 1_767_225_600_000
 
-    /// Time of another clock, with this machine's steady clock at its arrival.
+    /// Time of another clock, with this machine's monotonic clock at its arrival.
     private struct Reference: Hashable {
         var wall: UInt64
         var steady: UInt64
-        /// Lead of this machine's clock at that moment.
+        /// How far this machine's clock was ahead at that moment.
         var ahead: Int64 = 0
     }
 
     private var references: [UInt64: Reference] = [:]
-    /// Time that the operator confirmed. It counts more than other clocks until they agree with it.
+    /// Time that the operator confirmed. It overrides other clocks until they agree with it.
     private var confirmed: Reference?
-    /// True after the line to the other clocks has closed, until one of them is heard again.
+    /// True after the connection to the other clocks has closed, until one of them reports its time again.
     private var isAlone = false
     private var isRemarked = false
     private var isBehindStamp = false
@@ -41,9 +41,9 @@ package struct ClockWatch: Hashable, Sendable {
         isAlone = false
     }
 
-    /// Notes that the line to the other clocks has closed. If the clock was right until then, it is judged by the last
-    /// entry from now on. A virtual machine can pause for days, and its steady clock stands still for that time. The
-    /// right time then looks like a jump.
+    /// Notes that the connection to the other clocks has closed. If the clock was right until then, it is judged by the
+    /// last entry from now on. A virtual machine can pause for days, and its monotonic clock stands still for that
+    /// time. The right time then looks like a jump.
     mutating func lostLine() { isAlone = true }
 
     /// Notes that the operator has confirmed this clock. A later jump is measured from the present time.
@@ -79,7 +79,7 @@ package struct ClockWatch: Hashable, Sendable {
 
     /// Updates `fault`. Returns a message for the operator if the result has changed.
     ///
-    /// - Parameter last: time of the last entry by its stamp; 0 if there is none.
+    /// - Parameter last: time of the last entry by its timestamp; 0 if there is none.
     mutating func judge(last: UInt64, _ moment: Moment) -> String? {
         let before = fault
         let ahead = ahead(moment)
@@ -93,7 +93,7 @@ package struct ClockWatch: Hashable, Sendable {
         return "this machine's clock is \(Self.span(ahead)) \(ahead > 0 ? "ahead of" : "behind") the centre's: set it"
     }
 
-    /// Returns a warning if the clock has fallen behind the last stamp. Stamps then continue from the last one.
+    /// Returns a warning if the clock has fallen behind the last timestamp. Timestamps then continue from the last one.
     mutating func remark(behind last: UInt64, _ moment: Moment) -> String? {
         let wall = moment.wallMilliseconds
         let wasBehind = isBehindStamp
@@ -106,7 +106,7 @@ package struct ClockWatch: Hashable, Sendable {
         let remedy = "set it, or confirm it with `esep node trust-clock`"
         if let confirmed {
             let jump = difference(from: confirmed, moment)
-            // A jump that was there while another clock was heard is no pause without a line.
+            // A jump that was already visible during contact with another clock cannot be an offline pause.
             let wasHeard = references.values.contains { other in
                 let own = Moment(
                     wallMilliseconds: UInt64(clamping: Int64(clamping: other.wall) + other.ahead),

@@ -2,9 +2,9 @@ import Records
 
 /// Returns the year for the number of a new entry.
 ///
-/// Stamps never go back. After a clock that ran ahead is corrected, the stamps are still ahead, so the year comes from
-/// the clock. If the clock itself has fallen back, as with an empty battery, the year comes from the stamp. Without
-/// another clock, the distance between the two decides which of them is wrong.
+/// Timestamps never go back. After a clock that ran ahead is corrected, the timestamps are still ahead, so the year
+/// comes from the clock. If the clock itself has fallen back, as with an empty battery, the year comes from the
+/// timestamp. Without another clock, the distance between the two decides which of them is wrong.
 func numberYear(of stamp: Stamp, at moment: Moment, by clock: ClockWatch) -> UInt16 {
     let isFromWrongClock = stamp.milliseconds > moment.wallMilliseconds + 2 * UInt64(ClockWatch.wrongMilliseconds)
     let isClocksYear = clock.isProven(moment) || isFromWrongClock && !clock.isBehind(moment)

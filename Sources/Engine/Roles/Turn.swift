@@ -20,7 +20,7 @@ package struct Session: Hashable, Sendable {
     }
 }
 
-/// Time of a turn. The shell reads both clocks once a turn.
+/// Wall-clock and monotonic time of a turn (one event-loop iteration). The shell reads both clocks once a turn.
 package struct Moment: Hashable, Sendable {
     /// Milliseconds since 1970 (UTC) by the node's own clock.
     package var wallMilliseconds: UInt64
@@ -33,7 +33,7 @@ package struct Moment: Hashable, Sendable {
     }
 }
 
-/// Document that is checked and sealed, but has no number, stamp or index yet.
+/// Document that is checked and encrypted, but has no number, timestamp or index yet.
 package struct Draft: Sendable {
     package var act: DocumentAct
     /// For an opening, the record's id. For a correction or cancellation, the id of the document that it replaces: the
@@ -74,7 +74,7 @@ package struct Draft: Sendable {
 /// Document that the node's index contains, with its address and the digest of its content.
 package struct KnownDocument: Hashable, Sendable {
     package var at: LogAddress
-    /// Nil if the node could not open the block with the content.
+    /// Nil if the node could not decrypt the block with the content.
     package var content: Token?
     /// Record of the document, and the address of the record's opening. For an opening, both are the document's own.
     package var record: RecordID

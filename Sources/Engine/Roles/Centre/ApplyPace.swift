@@ -1,7 +1,7 @@
 package import Consensus
 
-/// Report that the applier has worked through a territory's batch. The transaction is still open and can be undone, so
-/// the report makes room for further batches and answers no caller.
+/// Reports that the applier has processed a territory's batch. The transaction is still open and can roll back, so the
+/// report only frees queue space. No caller is answered yet.
 package struct ApplyProgress: Hashable, Sendable {
     package var through: LogIndex
     /// Size of the batch.
@@ -16,22 +16,22 @@ package struct ApplyProgress: Hashable, Sendable {
     }
 }
 
-/// Measured speed of the applier, and the bytes of proposals that may wait for it.
+/// Measures the applier's speed, and limits the bytes of proposals that queue for it.
 ///
-/// An act is applied after all earlier proposals, so their work is its delay. Bytes alone do not tell that work: it
-/// depends on the machine, the cards and the size of the store.
+/// An operation is applied after all earlier proposals, so their apply time is its latency. A fixed byte limit would
+/// not bound that time, which depends on the machine, the cards and the size of the store.
 package struct ApplyPace: Sendable {
-    /// Work that may wait for the applier after its commit.
+    /// Target apply time of the committed entries that queue for the applier.
     package static let waitingMilliseconds = 50
     /// Least value of `waitingBytes`. Smaller proposals would cost more than their cards.
     package static let leastBytes = 48 << 10
-    /// Longest commit that the limit allows for. A slow line between voters would otherwise raise the limit, and the
-    /// limit the time of a commit.
+    /// Upper bound for `commitMilliseconds`. Without it, a slow link between voters would raise `waitingBytes`, which
+    /// would slow commits further.
     private static let longestCommit = 200
-    /// Age of work, in microseconds, at which it counts half.
+    /// Age, in microseconds, at which a measurement has half its weight.
     private static let memory = 250_000
 
-    /// Pace before the first report: the least limit, so that the first backlog after a start delays no act.
+    /// Pace before the first report: the lowest limit, so that the first backlog after a start delays no operation.
     package static let unknown = ApplyPace(bytes: 0, microseconds: 1)
     /// Pace of an applier that reports no progress. Only `CentreTurnLimits.proposedBytes` limits its proposals.
     package static let unlimited = ApplyPace(bytes: CentreTurnLimits.proposedBytes, microseconds: 1)
@@ -46,7 +46,7 @@ package struct ApplyPace: Sendable {
         self.microseconds = microseconds
     }
 
-    /// Greatest size of all proposals that the applier has not worked through.
+    /// Greatest size of all proposals that the applier has not processed.
     package var waitingBytes: Int {
         let fitting = bytes * (Self.waitingMilliseconds + commitMilliseconds) * 1_000 / microseconds
         return min(CentreTurnLimits.proposedBytes, max(Self.leastBytes, fitting))
@@ -61,7 +61,7 @@ package struct ApplyPace: Sendable {
         microseconds = microseconds * Self.memory / (Self.memory + time) + time
     }
 
-    /// Follows a shorter time at once and a longer one slowly, because a single slow sync says nothing about the next.
+    /// Lowers the estimate at once but raises it slowly, because one slow fsync does not predict the next.
     package mutating func learn(commitMilliseconds time: UInt64) {
         commitMilliseconds = min(Int(clamping: time), commitMilliseconds + 1, Self.longestCommit)
     }

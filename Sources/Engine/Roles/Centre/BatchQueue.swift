@@ -20,7 +20,7 @@ struct QueuedBatch: Sendable {
         bytes = batch.entries.reduce(0) { $0 + $1.count }
     }
 
-    /// Source within which batches keep their order: one line or one bundle.
+    /// Source within which batches keep their order: one connection or one bundle.
     enum Source: Hashable, Sendable {
         case line(Session)
         case copy(Session)
@@ -36,7 +36,7 @@ struct QueuedBatch: Sendable {
         }
     }
 
-    /// Session of the line, which may be closed; nil for a batch from a bundle.
+    /// Session of the connection, which may be closed; nil for a batch from a bundle.
     var session: Session? {
         if case .line(let session) = source { session } else { nil }
     }
@@ -55,16 +55,16 @@ struct BatchEnd: Sendable {
 /// Batches that wait for room in the Raft log.
 ///
 /// 1. While all waiting batches fit, they are proposed in order of arrival.
-/// 2. Otherwise the line with the lowest share goes first (start-time fair queueing). So the backlog of one territory
-///    does not delay twenty others.
+/// 2. Otherwise the connection with the lowest share goes first (start-time fair queueing). So the backlog of one
+///    territory does not delay twenty others.
 /// 3. A turn proposes only a small piece, so that other callers do not wait long for its end.
 struct BatchQueue: Sendable {
     /// Waiting batches in order of arrival.
     private(set) var batches: [QueuedBatch] = []
-    /// Bytes proposed from each open line, raised to `shareServed` with each new batch. The line with the lowest share
-    /// is served next.
+    /// Bytes proposed from each open connection, raised to `shareServed` with each new batch. The connection with the
+    /// lowest share is served next.
     private var shares: [Session: UInt64] = [:]
-    /// Share of the line that was served last: the virtual time of the fair queue.
+    /// Share of the connection that was served last: the virtual time of the fair queue.
     private var shareServed: UInt64 = 0
 
     mutating func open(_ session: Session) { shares[session] = 0 }
@@ -75,7 +75,7 @@ struct BatchQueue: Sendable {
     }
 
     mutating func add(_ batch: Batch, _ digests: ChainDigests, of session: Session) {
-        // An idle line earns no credit: its share restarts at the current level.
+        // An idle connection earns no credit: its share restarts at the current virtual time.
         if let share = shares[session] { shares[session] = max(share, shareServed) }
         batches.append(QueuedBatch(origin: .batch(session), batch: batch, previous: digests.before, digests: digests))
     }
@@ -85,7 +85,7 @@ struct BatchQueue: Sendable {
         batches.append(QueuedBatch(origin: .carried(ticket), batch: batch, previous: previous, digests: nil))
     }
 
-    /// Adds a batch of another log that a node has sent on its line. The batch stays if the line ends.
+    /// Adds a batch of another log that a node has sent on its connection. The batch stays if the connection ends.
     mutating func add(_ batch: Batch, previous: Digest, carriedOn session: Session) {
         batches.append(QueuedBatch(origin: .copy(session), batch: batch, previous: previous, digests: nil))
     }
@@ -100,7 +100,7 @@ struct BatchQueue: Sendable {
     ///
     /// - Parameters:
     ///   - limit: bytes of entries that this turn can still propose.
-    ///   - waiting: bytes of the proposals that the applier has not worked through.
+    ///   - waiting: bytes of the proposals that the applier has not processed.
     ///   - held: sources whose next batch must wait. The function adds those that it finds.
     mutating func next(
         within limit: Int, waiting: Int, _ pace: ApplyPace, _ seats: CentreSeats,
@@ -129,8 +129,8 @@ struct BatchQueue: Sendable {
         return nil
     }
 
-    /// Returns the place of the next batch: the oldest if all fit, otherwise the oldest of the line with the lowest
-    /// share.
+    /// Returns the index of the next batch: the oldest if all fit, otherwise the oldest of the connection with the
+    /// lowest share.
     private func nextPlace(room: Int, except held: Set<QueuedBatch.Source>) -> Int? {
         let isRoomForAll = batches.reduce(0) { $0 + $1.bytes } <= room
         var seen = held

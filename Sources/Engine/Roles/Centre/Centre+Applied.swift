@@ -27,7 +27,7 @@ extension Centre {
             applied = max(applied, one.mark.index)
             answer(one, &turn, moment)
         }
-        // Deferred work continues at once. Other proposals take turns with its steps, because only one is under way.
+        // Deferred work continues at once. Only one step is in flight, so other proposals interleave with the steps.
         if nextDue == Day(0), result.level >= .fourth { proposeTime(&events, moment) }
         for seat in result.seats where !seat.closed.isEmpty {
             for session in links.sessions(of: seat.author) {

@@ -4,16 +4,16 @@ import Wire
 
 /// State of a session in which a node also delivers the other logs of its territory.
 struct CarrierSession: Sendable {
-    /// Time at which the session opened, by the steady clock.
+    /// Time at which the session opened, by the monotonic clock.
     let openedAt: UInt64
     /// Last list that the node was sent, and the time of that.
     fileprivate var sent: [TerritoryLog] = []
     fileprivate var sentAt: UInt64 = 0
-    /// The node's last report. Nil before the first one: an older program sends none.
+    /// The node's last report. Nil before the first one: an older version sends none.
     fileprivate var copies: [LogCopy]?
     /// Authors whose keys were sent in this session.
     fileprivate var keyed: Set<UInt32> = []
-    /// Authors of whom the centre has rejected entries from this node. The next session tries again.
+    /// Authors whose entries the centre has rejected when this node delivered them. The next session retries.
     fileprivate var declined: Set<UInt32> = []
 
     init(openedAt: UInt64) { self.openedAt = openedAt }
@@ -22,9 +22,9 @@ struct CarrierSession: Sendable {
 /// Delivery of a log by another node of its territory (design, "Partners").
 ///
 /// 1. Each node is sent the frontiers and states of the other logs of its territory, and reports its copies.
-/// 2. While a seat has no session, another node of the territory may send its entries. They need no pass, as in a
-///    bundle: the chain decides.
-/// 3. The owner is preferred. Its hello waits for the batch under way, and no further one is accepted.
+/// 2. While a seat has no session, another node of the territory may send its entries. They need no session token,
+///    because the hash chain validates them, as in a bundle.
+/// 3. The owner is preferred. Its hello waits for the batch in flight, and no further one is accepted.
 extension Centre {
     /// Sends a node the other logs of its territory if they have changed. A frontier that has only grown waits for the
     /// interval of keep-alives, unless the node delivers that log.
@@ -56,12 +56,12 @@ extension Centre {
         guard !links.isClaimed(seat.author), !carrier.declined.contains(seat.author.number), !seats.isRecoveringNumbers
         else { return .connected }
         guard seat.awaitsReport else { return .absent }
-        // The seat's own node can have received more numbers than its partner, so it gets the time to connect.
+        // The seat's own node can have received more numbers than its partner, so it gets time to connect.
         let isLate = now >= carrier.openedAt + UplinkLimits.deadMilliseconds
         return isLate && !seats.mayLackEntries(of: seats[own]) ? .unreported : .connected
     }
 
-    /// Returns the seat of another log of the session's territory, if the centre has it in this state now.
+    /// Returns another seat of the session's territory, if its log is in the `wanted` state.
     private func other(
         _ author: UInt32, in wanted: TerritoryLog.State, _ session: Session, _ moment: Moment
     ) -> CentreSeat? {
@@ -72,7 +72,7 @@ extension Centre {
         return seat
     }
 
-    /// Notes a node's copies. Their ends show how many entries of a lost node are still to come.
+    /// Records which logs a node has copied. Their lengths show how many entries of a lost node are still to come.
     mutating func take(_ copies: [LogCopy], _ session: Session, _ turn: inout CentreTurn, _ moment: Moment) {
         guard var carrier = links[session]?.carrier else { return }
         carrier.copies = copies
@@ -83,7 +83,8 @@ extension Centre {
         sendLogs(to: session, &turn, moment)
     }
 
-    /// Queues entries of an absent seat. The next list of logs answers: it has the new frontier, or another state.
+    /// Queues entries of an absent seat. The next list of logs serves as the response: it has the new frontier or a new
+    /// state.
     mutating func take(carried piece: BundledBatch, _ session: Session, _ turn: inout CentreTurn, _ moment: Moment) {
         defer { sendLogs(to: session, &turn, moment) }
         guard let seat = other(piece.author, in: .absent, session, moment), lastQueued(of: seat.author) == nil else {
@@ -115,12 +116,13 @@ extension Centre {
     }
 
     /// True if the log of a node that asks for a new seat must not end yet, because another node of the territory can
-    /// have more of it than the centre. Entries that miss this are moved to another log, under other numbers.
+    /// have more of it than the centre. Entries that arrive after the log has ended are moved to another log, under
+    /// other numbers.
     func awaitsCopy(before reseat: Reseat, on session: Session, now: UInt64) -> Bool {
         guard level >= .fifth, let seat = seats[AuthorNumber(reseat.author)], seat.isInUse, !seat.awaitsReport,
             let openedAt = links[session]?.carrier.openedAt
         else { return false }
-        // After a break of the line, the partner dials within its longest usual pause.
+        // After a disconnection, the partner redials within its longest normal backoff.
         let isExpected = now <= openedAt + UplinkLimits.dialPauses.upperBound + 1_000
         return seats.others(beside: seat.author).filter(\.isInUse).contains { partner in
             guard let carrier = links.sessions(of: partner.author).first.flatMap({ links[$0]?.carrier }),
@@ -131,7 +133,7 @@ extension Centre {
         }
     }
 
-    /// The longest copy that a connected node has of each seat in use without a session.
+    /// For each active seat without a session, the longest copy of its log on a connected node.
     package var deliveries: [AuthorNumber: CopyDelivery] {
         var found: [AuthorNumber: CopyDelivery] = [:]
         for link in links.sessions.compactMap({ links[$0] }) {
@@ -165,7 +167,7 @@ extension [CentreSeat] {
 }
 
 extension CentreSeat {
-    /// Returns this seat's log as another node of the territory is told it.
+    /// Describes this seat's log for another node of the territory.
     package func log(_ state: TerritoryLog.State) -> TerritoryLog {
         TerritoryLog(
             frontier: Frontier(author: author.number, index: frontier, digest: digest), seat: seat, name: name,

@@ -1,7 +1,7 @@
 package import Consensus
 import Uplink
 
-/// The centre's own group: its members, its leader, and the part of the Raft log that is kept for them.
+/// Raft membership changes, leadership transfers and log compaction.
 extension Centre {
     /// Passes a Raft message to the replica, unless its sender is retired or unknown. Only the committed membership can
     /// retire a sender: the removed node itself may become leader and undo an uncommitted removal.
@@ -72,7 +72,7 @@ extension Centre {
     package func isCaughtUp(_ id: ReplicaID) -> Bool { isLeader && group.isCaughtUp(id, replica) }
 }
 
-/// Requests for changes of the group whose callers wait for an answer.
+/// Pending membership changes and leadership transfers, with the callers that wait for them.
 struct GroupWork: Sendable {
     /// Tickets by context, until the log has accepted or refused the request.
     private var asked: [UInt64: Ticket] = [:]
@@ -83,7 +83,7 @@ struct GroupWork: Sendable {
     /// Last index of the log at each recent tick, oldest first. The list covers one election timeout.
     private var lastAtTicks: [LogIndex] = []
 
-    /// True if no entry of a change is under way.
+    /// True if no membership change is waiting in the log to be applied.
     var isEmpty: Bool { underWay.isEmpty }
 
     /// Notes a request, and returns its context.
@@ -158,18 +158,18 @@ struct GroupWork: Sendable {
     }
 }
 
-/// Rule for cutting the Raft log. It counts in steps of applied bytes.
+/// Decides how far to compact the Raft log. It measures the log in steps, each a fixed number of applied bytes.
 struct LogCutting: Sendable {
     /// Bytes of applied proposals in one step.
     private let step: Int
     private var bytes = 0
     /// Last applied index of each step, oldest first. The values survive a restart. Otherwise a node that restarts
-    /// often would never cut its log.
+    /// often would never compact its log.
     private var steps: [LogIndex]
     /// Last applied index that is on the disk. Later entries are applied again from the log after a restart.
     private var durable: LogIndex = 0
     private let stepsForAbsent: Int
-    /// First index that each copy of the store needs while it is made or sent.
+    /// First index that each snapshot needs while it is made or sent.
     var held: Set<LogIndex> = []
 
     private static let stepsForFollowers = CentreTurnLimits.logBytesForFollowers / CentreTurnLimits.logBytes
@@ -184,13 +184,13 @@ struct LogCutting: Sendable {
 
     mutating func add(_ cost: Int) { bytes += cost }
 
-    /// Returns the last index before the newest steps of this number; 0 if the log has no more steps.
+    /// Returns the last index before the newest `count` steps; 0 if the log has no older step.
     private func end(beforeLast count: Int) -> LogIndex {
         steps.count > count ? steps[steps.count - 1 - count] : 0
     }
 
-    /// Returns the index up to which to cut the log now, or nil. A leader keeps the log for the slowest follower, up to
-    /// a limit. A node without the lead also keeps some, because it may lead next.
+    /// Returns the index up to which to compact the log now, or nil. A leader keeps the log for the slowest follower,
+    /// up to a limit. A follower also keeps some, because it may lead next.
     ///
     /// - Parameter isWhole: true if all members are connected to this node.
     mutating func point(
@@ -207,13 +207,13 @@ struct LogCutting: Sendable {
         if replica.membership.members.count > 1 {
             let floor = end(beforeLast: Self.stepsForFollowers)
             let slowest = replica.compactionPoint(entriesMax: floor.distance(to: replica.handedOutIndex))
-            // The replica counts only followers that it hears. For one that is away, the log is cheaper than a copy.
+            // The replica ignores offline followers, but the log is cheaper than a snapshot for them, too.
             let absent = replica.followers.map(\.match).min() ?? (isWhole ? slowest : 0)
             point = min(slowest, max(absent, end(beforeLast: stepsForAbsent)), end(beforeLast: Self.stepsToLead))
         }
         let base = replica.baseMark.index
         let oldest = steps.count < Self.stepsForCopies ? base : max(base, steps[0])
-        // A copy from before `oldest` is replaced, so the log is no longer kept for it.
+        // A snapshot from before `oldest` is replaced, so the log is no longer kept for it.
         held = held.filter { $0 >= oldest }
         point = min(point, durable, held.min() ?? point)
         return point > base ? point : nil

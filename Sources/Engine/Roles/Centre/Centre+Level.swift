@@ -2,7 +2,7 @@ package import Consensus
 import Records
 package import Wire
 
-/// Level of the group, and the levels that its members support.
+/// Feature level of the group, and the levels that its members support.
 struct GroupLevels: Sendable {
     /// Level to which the group was raised after the last applied entry.
     private(set) var inForce: Level
@@ -11,7 +11,7 @@ struct GroupLevels: Sendable {
     /// Level that this leader has proposed and not applied yet.
     var proposed: Level?
     /// Highest level of each connected node. The value is removed when the connection ends, because the node may return
-    /// with another program.
+    /// with another version.
     var supported: [ReplicaID: Level] = [:]
 
     init(inForce: Level, newest: Level) { (self.inForce, self.newest) = (inForce, newest) }
@@ -21,7 +21,7 @@ struct GroupLevels: Sendable {
         if let proposed, proposed <= inForce { self.proposed = nil }
     }
 
-    /// Notes the highest level of a node. That of this node rises when an operator ends its hold.
+    /// Records the highest level that a node supports. This node's own value rises when an operator lifts its hold.
     mutating func note(_ level: Level, of node: ReplicaID, own: ReplicaID) {
         if node == own { newest = max(newest, level) } else { supported[node] = level }
     }
@@ -30,7 +30,7 @@ struct GroupLevels: Sendable {
     var needed: Level { max(.oldest, inForce, proposed ?? inForce) }
 
     /// Returns the highest level that all these nodes support, or nil if one of them is not connected. A group below
-    /// the oldest level does not wait: no node with an earlier program can be in it any more.
+    /// the oldest level does not wait: no node with an earlier version can be in it any more.
     func common(to members: [ReplicaID], own: ReplicaID) -> Level? {
         var common = newest
         for member in members where member != own {
@@ -46,8 +46,9 @@ struct GroupLevels: Sendable {
     }
 
     /// Returns why a change must not add its nodes, or nil if it may. The level of a node that is not connected is
-    /// unknown. Such a node is checked when it connects: if its program is too old, the connection is refused and it
-    /// receives no entry. That check uses the applied level, so no such node is added while a raise is under way.
+    /// unknown. Such a node is checked when it connects: if its version is too old, the connection is refused and it
+    /// receives no entry. That check uses the applied level, so no such node is added while a level upgrade is under
+    /// way.
     func refusal(of steps: [MembershipStep], isLeadOpening: Bool) -> GroupOutcome? {
         let mayRise = proposed != nil || isLeadOpening && inForce < newest
         for case .addLearner(let node) in steps {
@@ -70,7 +71,7 @@ extension Centre {
         levels.supported.merging([replica.id: levels.newest]) { _, own in own }
     }
 
-    /// True while the group can be raised, as just after its foundation. The access entry of a query may need the new
+    /// True while the group can be raised, as just after its foundation. The audit entry of a query may need the new
     /// level, so queries then wait for the applier.
     package var isRising: Bool {
         levels.proposed != nil

@@ -71,8 +71,8 @@ extension Centre {
 
     // MARK: Hello
 
-    /// Judges a hello, or holds it back while earlier batches of its log are under way. They can come from a closed
-    /// line, or from another leader. After them the frontier is current, so the node sends none of them again.
+    /// Validates a hello, or defers it while earlier batches of its log are in flight. Those batches can come from a
+    /// closed connection or another leader. Once they are applied, the frontier is current, so the node resends none.
     private mutating func judge(_ hello: Hello, _ session: Session, _ turn: inout CentreTurn) {
         guard isLeader else {
             return turnAway(session, Self.notLeader, &turn)
@@ -85,12 +85,12 @@ extension Centre {
         }
     }
 
-    /// True while entries from before this lead are not applied. Until then the known frontiers may be older than those
+    /// True until this leader has applied the entries of earlier terms. Meanwhile its frontiers may be older than those
     /// that the territories have received.
     private var isCatchingUp: Bool { applied < lastBeforeLead }
 
-    /// Judges the held hellos whose earlier batches are applied or lost. Batches that arrived after a hello over an
-    /// older line do not delay it. Otherwise one log could block another that claims the same author.
+    /// Validates the deferred hellos whose earlier batches are applied or lost. Batches that arrived after a hello over
+    /// an older connection do not delay it. Otherwise one log could block another that claims the same author.
     mutating func judgeHeld(_ turn: inout CentreTurn) {
         guard !heldHellos.isEmpty, !isCatchingUp else { return }
         let held = heldHellos
@@ -135,9 +135,9 @@ extension Centre {
         reads.add(.hello(compared))
     }
 
-    /// Judges a hello after a quorum has confirmed that this replica leads. A deposed leader would not know the pass
-    /// that its successor has issued, and would fence the node for it. It could also issue a pass for which the
-    /// successor would fence the node.
+    /// Validates a hello after a quorum has confirmed this leader. A deposed leader would not know the session token
+    /// that its successor has issued, and would fence the node that presents it. It could also issue a token that makes
+    /// the successor fence the node.
     mutating func judge(_ compared: ComparedHello, _ turn: inout CentreTurn, _ moment: Moment) {
         let session = compared.session
         let author = compared.author
@@ -210,8 +210,8 @@ extension Centre {
 
     /// Removes a session.
     ///
-    /// - Parameter keepingBatches: true if complete batches of this line are still proposed, because only the line has
-    ///   ended.
+    /// - Parameter keepingBatches: true if complete batches of this connection are still proposed, because only the
+    ///   connection has ended.
     mutating func drop(_ session: Session, keepingBatches: Bool = false) {
         guard let link = links.remove(session, seats) else { return }
         let mayLackEntries = link.author.map { seats.mayLackEntries(of: seats[$0]) } ?? true

@@ -6,11 +6,11 @@ import Vault
 import Wire
 
 extension Centre {
-    // MARK: The centre's own acts
+    // MARK: The centre's own operations
 
-    /// Proposes the start entry of a new leader. Every lead needs its own, because another leader may have sealed under
-    /// another salt in between. All acts wait until the entry is in the log, so nothing sealed under this salt precedes
-    /// it.
+    /// Proposes the start entry of a new leader. Every term needs one, because another leader may have encrypted with
+    /// another salt in between. All operations wait until the entry is in the log, so nothing encrypted with this salt
+    /// precedes it.
     mutating func proposeStart(_ events: inout [Replica.Event], _ moment: Moment) {
         guard case .beforeStart(let term) = lead, isLeader, applied >= lastBeforeLead else { return }
         lead = .startProposed(term)
@@ -19,8 +19,8 @@ extension Centre {
         propose(.own([entry]), from: .start, &events, moment)
     }
 
-    /// Proposes an entry that holds only the leader's time, if a grace has ended by this clock. So all voters judge the
-    /// end of the grace at the same place in the log, and do not wait for another proposal.
+    /// Proposes an entry that holds only the leader's time, if a grace period has expired by this clock. All voters
+    /// then process the expiry at the same log index, without waiting for another proposal.
     mutating func proposeTime(_ events: inout [Replica.Event], _ moment: Moment) {
         guard doesOwnWork, isLeader, lead.isReady, !isTimeProposed, voterLag.allowsDeferredWork, let nextDue,
             nextDue < Day(milliseconds: moment.wallMilliseconds)
@@ -31,8 +31,8 @@ extension Centre {
         propose(.own([]), from: .time, &events, moment)
     }
 
-    /// Submits the waiting acts. Those of one turn share one entry, which saves cost on every voter. The applier
-    /// decides each act separately.
+    /// Submits the waiting operations. Those of one turn share one entry, which saves cost on every voter. The applier
+    /// decides each operation separately.
     mutating func proposeActs(_ events: inout [Replica.Event], _ turn: inout CentreTurn, _ moment: Moment) {
         guard lead.isReady else { return }
         for (ticket, acts) in ownActs.release(uncommitted: underWay.tickets) {
@@ -75,7 +75,7 @@ extension Centre {
         nextContext += 1
     }
 
-    /// Answers all callers whose entries are lost from this replica's log after it lost the lead. If no new leader
+    /// Answers all callers whose entries are lost from this replica's log after it lost leadership. If no new leader
     /// appears in time, the fate of uncommitted entries is unknown, and their callers are answered, too.
     mutating func endLost(_ turn: inout CentreTurn, _ moment: Moment) {
         guard !isLeader, !underWay.isEmpty || !group.isEmpty else { return }
@@ -165,8 +165,8 @@ extension Centre {
             }
             return
         }
-        // A follower knows only passes from before this lead, or from its leader's copied store. If it later became the
-        // sole voter, those passes would fence nodes that show newer ones.
+        // A follower's session tokens date from before this term, or come from its leader's snapshot. If it later
+        // became the sole voter, it would fence nodes that present newer tokens.
         if let leader = standing.leader, leader != replica.id { seats.forgetPasses(&turn) }
         if lead != .none { leadLostAt = moment.steadyMilliseconds }
         lead = .none

@@ -2,12 +2,12 @@ package import Consensus
 import Uplink
 import Wire
 
-/// Entries on their way into the log and out of it.
+/// Proposes queued batches, and passes committed entries to the applier.
 extension Centre {
     /// Proposes waiting batches while the log has room.
     mutating func proposeQueued(_ events: inout [Replica.Event], _ turn: inout CentreTurn, _ moment: Moment) {
         guard isLeader else { return }
-        // Callers wait for the commit of their acts, so a turn with acts under way adds little.
+        // Callers wait for their operations to commit, so fewer batch bytes are proposed while any is in flight.
         var left = underWay.tickets == 0 ? CentreTurnLimits.pieceBytes : CentreTurnLimits.pieceBytesBesideActs
         left = min(left, voterLag.room)
         var held: Set<QueuedBatch.Source> = []
@@ -35,7 +35,7 @@ extension Centre {
         committedEntries = []
     }
 
-    /// Notes how far the applier has worked. Nothing is answered: a caller must find its result in the store.
+    /// Records the applier's progress. No caller is answered yet, because its result is not visible in the store.
     mutating func take(_ progress: ApplyProgress) {
         underWay.work(through: progress.through)
         ownLag.work(through: progress.through)
@@ -45,7 +45,7 @@ extension Centre {
     /// True if committed entries have waited so long for this follower's applier that it does not keep up.
     package var isLagging: Bool { !isLeader && ownLag.isLong(applied: applied) }
 
-    /// Least index for whose transaction a read waits; nil if none waits. The applier ends its transaction there.
+    /// Lowest index that a read waits for; nil if no read waits. The applier commits its transaction there.
     package var awaitedIndex: LogIndex? { reads.awaitedIndex }
 
     /// Answers audited reads whose entries are committed. An entry that is no longer in memory is answered when it is

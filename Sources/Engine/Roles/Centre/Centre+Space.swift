@@ -16,7 +16,7 @@ extension Centre {
             handover.forget(peer)
         case .reported(let peer, let obstacle, _): handover.note(obstacle, of: peer)
         case .strays(let members): handover.strays = members
-        // Compared with a later moment, the other clock would seem to be behind.
+        // Record the time now. If it were processed later, the peer's clock would seem to be behind.
         case .clockHeard(let peer, let wall): clock.heard(wall, from: peer.number, moment)
         // This role does not know a session that was refused while the disk was full.
         case .linkDown(let session): return links[session] != nil

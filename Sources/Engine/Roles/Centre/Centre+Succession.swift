@@ -3,7 +3,7 @@ import Wire
 
 /// Election timeout of this node, which is longer while a better candidate exists.
 struct Candidacy: Sendable {
-    /// Timeout as last drawn; nil before the first draw.
+    /// Last randomised timeout; nil before the first one is chosen.
     var drawnTicks: Int?
     var extraTicks = 0
     /// True after a pre-vote request from a voter with a shorter log. Only this node may be able to win.
@@ -43,7 +43,7 @@ extension Centre {
         return isBehind ? 1 : 0
     }
 
-    /// Transfers the lead if this leader cannot serve yet, and another voter can. A slow voter wins an election if it
+    /// Transfers leadership if this leader cannot serve yet, and another voter can. A slow voter wins an election if it
     /// has the longest log.
     mutating func yieldToFasterVoter(_ events: inout [Replica.Event]) {
         guard isLeader, replica.transferTarget == nil else { return }

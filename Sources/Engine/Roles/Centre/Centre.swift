@@ -10,12 +10,12 @@ import Wire
 /// 1. A checked batch waits in `queue` until the appliers have little work left (`ApplyPace`, `VoterLag`). Another
 ///    thread prepares a proposed batch for the applier.
 /// 2. A committed entry is applied. Only then does the territory receive the new frontier, and a caller the result of
-///    an act.
+///    an operation.
 /// 3. A read without personal data is answered at an index that a quorum has confirmed.
 /// 4. A territory's downlink continues after the position that its node reports.
-/// 5. A period of grace ends by a proposal with the leader's time, never by a replica's own clock. So all voters judge
-///    alike.
-/// 6. A new leader proposes its start entry, which names its salt, before any act.
+/// 5. A grace period expires through a proposal with the leader's time, never by a replica's own clock. So all voters
+///    agree.
+/// 6. A new leader proposes its start entry, which names its salt, before any operation.
 ///
 /// The type holds no rows of the store. `CentreInput.applied` reports what the applier did.
 package struct Centre: Sendable {
@@ -36,7 +36,7 @@ package struct Centre: Sendable {
     var voterLag = VoterLag()
     var appliers = ApplierWatch()
     var candidacy = Candidacy()
-    /// Time at which this replica last led, in steady milliseconds.
+    /// Time at which this replica last led, in monotonic milliseconds.
     var leadLostAt: UInt64 = 0
     var reads = LeadershipReads()
     /// Hellos that wait until earlier batches of the same log are applied.
@@ -51,14 +51,14 @@ package struct Centre: Sendable {
     var isStarting = true
     /// False until the search index is complete.
     private(set) var hasIndex: Bool
-    /// Last answer of `judgeLead`.
+    /// Last result of `judgeLead`.
     private var mayLead = true
     let startEntry: ControlEntry
     var lead = LeadPhase.none
     /// Last index of the log when this replica became leader. Until it is applied, this replica does not know the last
-    /// number or stamp, and proposes no acts.
+    /// number or timestamp, and proposes no operations.
     var lastBeforeLead: LogIndex = 0
-    /// First day after which something must be judged. Nil if nothing waits.
+    /// Earliest pending deadline, which expires after this day; nil if there is none.
     var nextDue: Day?
     var isTimeProposed = false
     let doesOwnWork: Bool
@@ -95,7 +95,7 @@ package struct Centre: Sendable {
     /// Reason why this node must not lead now; nil if its clock is trusted.
     package var clockFault: String? { clock.fault }
 
-    /// Returns the lead of this node's clock over those of the other members; nil if no other clock is known.
+    /// Returns how far this node's clock is ahead of the other members' clocks; nil if no other clock is known.
     package func clockAhead(_ moment: Moment) -> Int64? { clock.ahead(moment) }
 
     package var isLeader: Bool { replica.standing.role == .leader }
@@ -225,13 +225,13 @@ package struct Centre: Sendable {
         if let remark = clock.judge(last: ownActs.stamp.milliseconds, moment) { turn.remarks.append(remark) }
     }
 
-    // MARK: Who should lead
+    // MARK: Leader preference
 
     /// Obstacles to leading, of this node and of the connected ones. A node without any is absent.
     package var leadObstacles: [ReplicaID: LeadObstacle] { handover.obstacles }
 
-    /// Passes the lead to a voter that is better off, and tells the replica if it may lead. Only a wrong clock forbids
-    /// the lead. With another obstacle, this node can still be the best leader that the group has.
+    /// Transfers leadership to a healthier voter, and tells the replica whether it may lead. Only a wrong clock forbids
+    /// leading. With another obstacle, this node can still be the best leader that the group has.
     private mutating func judgeLead(_ events: inout [Replica.Event], _ moment: Moment) {
         let may = clock.fault == nil
         handover.note(may ? (hasIndex ? nil : .incompleteIndex) : .wrongClock, of: replica.id)
@@ -250,11 +250,11 @@ package struct Centre: Sendable {
     }
 }
 
-/// Progress of the start entry that a new leader appends before any act.
+/// Progress of the start entry that a new leader appends before any operation.
 enum LeadPhase: Hashable, Sendable {
     /// This replica does not lead.
     case none
-    /// This replica leads. Its start entry is not proposed yet, so all acts wait.
+    /// This replica leads. Its start entry is not proposed yet, so all operations wait.
     case beforeStart(Term)
     case startProposed(Term)
     case ready(Term)

@@ -4,10 +4,11 @@ import Vault
 
 /// Decisions about the messages of a bundle.
 extension CentreSeats {
-    /// Returns what a line would answer to a hello of this author: a refusal, the notice of a recovery, or a welcome.
+    /// Returns the response that this author's hello would get online: a refusal, the notice of a recovery, or a
+    /// welcome.
     ///
-    /// A bundle can be weeks old, so its hello proves nothing about a restore. The node itself compares the welcome's
-    /// frontier with its log. No pass is checked or issued.
+    /// A bundle can be weeks old, so its hello cannot show whether the node was restored. The node itself compares the
+    /// welcome's frontier with its log. No session token is checked or issued.
     package static func answer(
         toBundleOf author: AuthorNumber, among seats: [CentreSeat], wallMilliseconds: UInt64
     ) -> UplinkMessage? {
@@ -41,7 +42,7 @@ extension CentreSeat {
     /// Returns true if a report from a bundle may be proposed. A report that is owed counts only if it answers the
     /// present notice, because the node has then discarded what the centre has lost.
     ///
-    /// - Parameter notice: notice that the report answers; nil for lost decisions that come unasked.
+    /// - Parameter notice: notice that the report answers; nil for lost decisions that the centre did not request.
     package func accepts(reportAnswering notice: RecoveryNotice?) -> Bool {
         guard let gathering, owesReport else { return notice == nil }
         return notice.map {
@@ -49,8 +50,8 @@ extension CentreSeat {
         } ?? false
     }
 
-    /// Returns true if a bundle's request for a new seat is due. Copied files first deliver their report and their
-    /// entries, whose numbers are on paper.
+    /// Returns true if a bundle's request for a new seat is due. A node on copied files first delivers its report and
+    /// its entries, because their numbers are already issued.
     ///
     /// - Parameter hello: hello of the same bundle; nil if the node's log cannot continue this one.
     package func mayEnd(after hello: Hello?) -> Bool {

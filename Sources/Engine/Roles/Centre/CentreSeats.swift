@@ -3,7 +3,7 @@ import Uplink
 import Vault
 import Wire
 
-/// Seats of all territories as of the last applied entry, with the passes that only this node knows.
+/// Seats of all territories as of the last applied entry, with the session tokens that only this node knows.
 package struct CentreSeats: Sendable {
     private var seats: [AuthorNumber: CentreSeat]
     /// True while the centre, after a recovery with loss, waits for reports of the numbers that it had assigned.
@@ -27,7 +27,7 @@ package struct CentreSeats: Sendable {
 
     package subscript(author: AuthorNumber) -> CentreSeat? { seats[author] }
 
-    /// Positions up to which the territories' nodes have taken their downlinks, as far as this replica knows.
+    /// Positions up to which the territories' nodes have acknowledged their downlinks, as far as this replica knows.
     var downlinksTaken: [AuthorNumber: DownlinkPosition] { seats.mapValues(\.downlinkTaken) }
 
     /// Seats in ascending order of authors.
@@ -44,8 +44,8 @@ package struct CentreSeats: Sendable {
         turn.seats.append(seat)
     }
 
-    /// Stores an applied seat but keeps the passes, which only this role knows. If the seat was created under another
-    /// leader, its pass is unknown here. That is stored as well, so that it survives a restart.
+    /// Stores an applied seat but keeps the session tokens, which only this role knows. If the seat was created under
+    /// another leader, its session token is unknown here. That is stored as well, so that it survives a restart.
     mutating func take(_ seat: CentreSeat, isFromOtherLead: Bool, _ turn: inout CentreTurn) {
         var seat = seat
         let isNew = seats[seat.author].map { $0.successor != seat.successor } ?? true
@@ -77,7 +77,7 @@ package struct CentreSeats: Sendable {
         save(seat, &turn)
     }
 
-    /// Returns the data for the decision about a hello.
+    /// Returns what the uplink receiver needs to accept or refuse a hello.
     func knowledge(of compared: ComparedHello, shown pass: [UInt8]) -> AuthorKnowledge? {
         guard let seat = seats[compared.author] else { return nil }
         var knowledge = AuthorKnowledge(
@@ -92,7 +92,7 @@ package struct CentreSeats: Sendable {
         return knowledge
     }
 
-    /// Judges a batch from a bundle. It needs no pass and ends no session.
+    /// Validates a batch from a bundle. It needs no session token and ends no session.
     ///
     /// - Returns: the answer to the caller; nil if the batch must be proposed. The frontier is compared when the batch
     ///   is applied.
@@ -109,13 +109,13 @@ package struct CentreSeats: Sendable {
         guard !batch.entries.isEmpty else {
             return .repeated(Frontier(author: batch.author, index: seat.frontier, digest: seat.digest))
         }
-        // Only a line brings the report of received numbers. After an operator has decided not to wait for the report,
-        // the entries count without it. Otherwise a node without a line could never deliver again.
+        // Only a connection brings the report of received numbers. After an operator has decided not to wait for the
+        // report, the entries count without it. Otherwise an offline node could never deliver again.
         let awaitsReport = seat.gathering.map { $0.told == nil && !$0.isWaived } ?? false
         return isRecoveringNumbers || awaitsReport ? .notNow : nil
     }
 
-    // MARK: Passes and keys
+    // MARK: Session tokens and keys
 
     mutating func keep(_ record: PassRecord, of author: AuthorNumber, _ turn: inout CentreTurn) {
         guard var seat = seats[author] else { return }
@@ -125,8 +125,8 @@ package struct CentreSeats: Sendable {
         save(seat, &turn)
     }
 
-    /// Forgets all passes, which only the previous leader knew. A node with a newer pass must not be fenced for it. A
-    /// copy of its directory is detected again from the second hello on.
+    /// Forgets all session tokens, which only the previous leader knew. A node with a newer session token must not be
+    /// fenced for it. A copy of its directory is detected again from the second hello on.
     mutating func forgetPasses(_ turn: inout CentreTurn) {
         for var seat in all where seat.pass != CentreSeat.unknownPass {
             seat.pass = CentreSeat.unknownPass
@@ -157,8 +157,8 @@ package struct CentreSeats: Sendable {
     }
 
     /// Returns why a node gets no new seat; nil if it may get one. A certificate is valid only in its territory. If
-    /// another session of the same log is open, a node without the newest pass runs on a copy of the directory. A node
-    /// with that pass must wait (`SeatClaim`).
+    /// another session of the same log is open, a node without the newest session token runs on a copy of the
+    /// directory. A node with that session token must wait (`SeatClaim`).
     func refusal(of reseat: Reseat, by peer: CentrePeer, isConnected: Bool) -> Refusal? {
         let former = AuthorNumber(reseat.author)
         guard let seat = seats[former], seat.territory == peer.territory else {
@@ -181,8 +181,8 @@ package struct CentreSeats: Sendable {
 ///    answer, so that every voter knows it.
 /// 2. Of a node's entries, only those with a received number are proposed. They get their old numbers back. The others
 ///    wait.
-/// 3. The centre sends no downlink and accepts no act that needs a number, until all nodes have sent those entries
-///    again or an operator decides not to wait.
+/// 3. The centre sends no downlink and accepts no operation that needs a number, until all nodes have sent those
+///    entries again or an operator decides not to wait.
 extension CentreSeats {
     /// Nodes that the centre waits for, ascending by author.
     package var awaited: [AuthorNumber] { all.filter(\.isAwaited).map(\.author) }
@@ -215,11 +215,11 @@ extension CentreSeats {
 }
 
 extension CentreSeat {
-    /// Placeholder for a pass that this node does not know, because another leader has issued passes since. The next
-    /// hello is admitted with any pass.
+    /// Placeholder for a session token that this node does not know, because another leader has issued session tokens
+    /// since. The next hello is admitted with any session token.
     package static let unknownPass: [UInt8] = [0]
 
-    /// Returns the passes that are valid when a hello shows the pass `shown`; nil if none was issued.
+    /// Returns the session tokens that are valid when a hello shows the session token `shown`; nil if none was issued.
     func passes(shown: [UInt8]) -> PassRecord? {
         if pass.isEmpty { return nil }
         if pass == Self.unknownPass { return PassRecord(current: shown, previous: [], isCurrentUsed: true) }
@@ -236,8 +236,8 @@ extension CentreSeat {
 }
 
 extension Refusal {
-    /// Refusal for a node that was replaced. It continues to register as if it had no line. So a replacement by mistake
-    /// stops no registration.
+    /// Refusal for a node that was replaced. It continues to register as if it were offline. So a replacement by
+    /// mistake stops no registration.
     static let replaced = Refusal(
         code: .wrongName,
         reason: """

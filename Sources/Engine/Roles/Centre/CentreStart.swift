@@ -23,7 +23,7 @@ package struct CentreStart: Sendable {
     package var newest = Level.newest
     /// False if the search index lacks rows. Then nothing can be applied before `CentreInput.indexed`.
     package var hasIndex = true
-    /// False if this node must propose neither deferred work nor a raise of the level, because they cannot be applied.
+    /// False if this node must propose neither deferred work nor a level upgrade, because they cannot be applied.
     package var doesOwnWork = true
     /// Speed of the applier until it reports its progress.
     package var pace = ApplyPace.unlimited
@@ -31,12 +31,12 @@ package struct CentreStart: Sendable {
 
     /// Length of the stored Raft log, in steps of applied bytes.
     package struct Log: Sendable {
-        /// Bytes of applied entries after which the log is cut.
+        /// Bytes of applied entries after which the log is compacted.
         package var step: Int
         /// Last applied index of each step, oldest first.
         package var steps: [LogIndex]
-        /// Maximum number of steps that are kept for members that are away. Simulations set a small one, so that
-        /// members need copies of the store.
+        /// Maximum number of steps that are kept for members that are offline. Simulations set a small one, so that
+        /// members need snapshots.
         package var stepsForAbsent: Int
 
         /// - Parameter store: size of the store in bytes.

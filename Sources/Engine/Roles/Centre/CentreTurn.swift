@@ -20,21 +20,22 @@ package struct CentrePeer: Hashable, Sendable {
     }
 }
 
-/// Entry that the centre itself writes, before it has a number, a stamp and an index.
+/// Operation that the centre appends to its own log, before it has a number, a timestamp and an index.
 package enum OwnAct: Sendable {
     /// A correction, cancellation or resolution made at the centre. `Draft.record` names the record itself, not a
     /// document.
     case document(Draft)
-    /// An action of a user or operator, for the journal. The caller is answered when the entry is applied.
+    /// An action of a user or operator, for the audit log. The caller is answered when the entry is applied.
     case access(AccessEntry)
     /// A read of personal data that is complete but not shown yet (design, "National query").
     /// `ImmediateEffect.committed` releases the answer at commit, without waiting for the applier.
     case look(AccessEntry)
-    /// An issued token, a seated node, a start. The author number and the seat are assigned when the entry is applied.
+    /// Issues a token, assigns a seat, or records a start. The author number and the seat are assigned when the entry
+    /// is applied.
     case control(ControlEntry)
 }
 
-/// Result of one act of the centre.
+/// Result of one operation of the centre.
 package enum OwnOutcome: Hashable, Sendable {
     /// Committed and applied, with the address, the provisional number and the confirmed number.
     case document(at: LogAddress, provisional: Serial, confirmed: Serial)
@@ -45,7 +46,7 @@ package enum OwnOutcome: Hashable, Sendable {
     /// Refused when applied, for example because of a used token or an unknown record. Only the entry of the attempt
     /// exists.
     case refused(code: String, reason: String)
-    /// This node lost the lead. The act may or may not be in the log: check before a repetition.
+    /// This node lost leadership. The operation may or may not be in the log: check before retrying.
     case indefinite(reason: String)
 
     /// Code of a refusal of an entry that a voter could not decode. Nothing was proposed.
@@ -54,17 +55,17 @@ package enum OwnOutcome: Hashable, Sendable {
 
 /// Data from which a query is answered.
 package enum ReadScope: Sendable {
-    /// Everything but access entries. The leader has applied all that was acknowledged to anybody, so such a query does
+    /// Everything except the audit log. The leader has applied every write that was acknowledged, so such a query does
     /// not wait for the backlogs that territories are sending.
     case cards
-    /// Access entries, too. They are acknowledged at their commit, before they are applied.
+    /// Also the audit log, whose entries are acknowledged at commit, before they are applied.
     case journal
 }
 
 /// Input of the centre's role. One turn receives all waiting inputs, in order of arrival.
 package enum CentreInput: Sendable {
     case submit(Ticket, [OwnAct])
-    /// A query that waits for no access entry. `EffectAfterCommit.readable` answers it (thesis §6.4).
+    /// A query that waits for no audit entry. `EffectAfterCommit.readable` answers it (Raft thesis §6.4).
     case read(Ticket, ReadScope = .journal)
     /// A territory's node has connected with a valid certificate. `pass` is 16 random bytes for this session.
     case linkUp(Session, CentrePeer, pass: [UInt8])
@@ -75,11 +76,11 @@ package enum CentreInput: Sendable {
     case unreadable(Session, copyOf: AuthorNumber?, reason: String)
     /// Part of a message has arrived.
     case partialMessage(Session)
-    /// Bytes that the socket of a session has sent so far, with the handshake. They count against the line's cap.
+    /// Bytes that the socket of a session has sent so far, with the handshake. They count against the connection's cap.
     case traffic(Session, sent: Int)
-    /// A batch of a log that arrived in a bundle, with verified digests. It is proposed like a batch of a line and
-    /// answered by `EffectAfterCommit.carried`. `previous` is the digest before its first entry. `downlinkTaken` is the
-    /// downlink position that its node reported.
+    /// A batch of a log that arrived in a bundle, with verified digests. It is proposed like a batch from a connection
+    /// and answered by `EffectAfterCommit.carried`. `previous` is the digest before its first entry. `downlinkTaken` is
+    /// the downlink position that its node reported.
     case carried(Ticket, Batch, previous: Digest, downlinkTaken: DownlinkPosition)
     /// A report of received numbers that arrived in a bundle. `EffectAfterCommit.carried` answers.
     case carriedReport(Ticket, ReceivedNumbers)
@@ -106,25 +107,25 @@ package enum CentreInput: Sendable {
     case unreachable(ReplicaID)
     /// Bytes of this member arrive. Passed to the replica.
     case reachable(ReplicaID)
-    /// A node of the centre has connected. Its program supports this level and all lower ones.
+    /// A node of the centre has connected. Its version supports this level and all lower ones.
     case greeted(ReplicaID, Level)
     /// Request to change the group's members, all steps as one change. `EffectAfterCommit.changed` answers it.
     case change(Ticket, [MembershipStep])
-    /// Request to transfer the lead, by default to the follower with the longest log. `EffectAfterCommit.changed`
+    /// Request to transfer leadership, by default to the follower with the longest log. `EffectAfterCommit.changed`
     /// answers it.
     case transfer(Ticket, to: ReplicaID?)
-    /// The follower has a complete, verified copy of the store at this head.
+    /// The follower has a complete, verified snapshot at this head.
     case snapshotReady(to: ReplicaID, SnapshotHead)
     case snapshotFailed(to: ReplicaID)
-    /// True if the log must be kept because a copy is being made or sent: from the entry `from` on, by default from the
-    /// last applied one. It is kept for earlier copies as well, and after a loss of the lead, because this node may
-    /// lead again while a follower still fetches the copy. False ends that for all copies.
+    /// True retains the log while a snapshot is created or sent, starting at `from` or by default at the last applied
+    /// entry. Holds for earlier snapshots remain. They survive a loss of leadership, because this node may lead again
+    /// while a follower still fetches the snapshot. False releases all holds.
     case holdLog(Bool, from: LogIndex? = nil)
-    /// This node waits for a copy of the leader's store, because its own differs. It keeps its log, with which it
-    /// continues after the copy.
+    /// This node's store has diverged, so it waits for the leader's snapshot. It retains its log, to continue from it
+    /// after the snapshot.
     case awaitsCopy
     /// Request to delete the log up to this applied entry. The keys of data that were destroyed there no longer exist,
-    /// so a new member must begin with a copy of the store.
+    /// so a new member must begin with a snapshot.
     case cutLog(through: LogIndex)
     /// Answers to `ImmediateEffect.reseat`: the new seat, or the reason for none.
     case reseated(Session, Reseated)
@@ -145,14 +146,14 @@ package enum CentreInput: Sendable {
     case tick
 }
 
-/// Result of a change of members or of a transfer of the lead.
+/// Result of a change of members or of a transfer of leadership.
 package enum GroupOutcome: Hashable, Sendable {
     /// The change is applied at this index, or another node leads.
     case done(LogIndex)
     case refused(Replica.Refusal)
-    /// The program of a node to be added does not support this level. Nothing was proposed.
+    /// The version of a node to be added does not support this level. Nothing was proposed.
     case outdated(ReplicaID, needed: Level)
-    /// The lead changed during the request, or the target did not take over in time. Check before a repetition.
+    /// Leadership changed during the request, or the target did not take over in time. Check before retrying.
     case indefinite
 }
 
@@ -162,11 +163,11 @@ package enum CarriedOutcome: Hashable, Sendable {
     case taken(Frontier)
     /// The report of received numbers is committed and applied.
     case reported
-    /// The batch does not continue this frontier, usually because the line or another bundle was faster.
+    /// The batch does not continue this frontier, usually because the connection or another bundle was faster.
     case repeated(Frontier)
     /// The bytes are invalid and will never be accepted.
     case rejected(String)
-    /// This node does not lead, or lost the lead before the commit.
+    /// This node does not lead, or lost leadership before the commit.
     case notNow
 }
 
@@ -178,10 +179,10 @@ package struct CentreSeat: Hashable, Sendable {
     package var seat: UInt32
     package var frontier: EntryIndex
     package var digest: Digest
-    /// The latest pass and the one before. Empty before the first pass.
+    /// The latest session token and the one before. Empty before the first session token.
     package var pass: [UInt8]
     package var previousPass: [UInt8]
-    /// True if the node has shown the latest pass. Then the previous pass is no longer valid.
+    /// True if the node has shown the latest session token. Then the previous session token is no longer valid.
     package var passUsed: Bool
     /// Last position of the territory's downlink, and the position up to which the node has acknowledged it.
     package var downlinkLast: DownlinkPosition
@@ -190,11 +191,11 @@ package struct CentreSeat: Hashable, Sendable {
     package var successor: AuthorNumber?
     /// Highest index that the node has reported. Its log has at least that many entries.
     package var told: EntryIndex = 0
-    /// Reason why the node is refused for good; empty while it is admitted.
+    /// Reason why the node is refused permanently; empty while it is admitted.
     package var closed: String
     /// State of this author after a recovery of the centre with loss; nil without such a recovery.
     package var gathering: NumberRecovery?
-    /// Limit for data on the line to this territory.
+    /// Bandwidth cap for the connection to this territory.
     package var cap = LineCap.none
     /// Digest of the node's public key; nil before the log contains the key.
     package var key: Digest?
@@ -292,10 +293,10 @@ package struct NumberRecovery: Hashable, Sendable {
 }
 
 extension CentreSeat {
-    /// True if no other seat has replaced this one, and its body is open.
+    /// True if no other seat has replaced this one, and its office is open.
     package var isInUse: Bool { successor == nil && closed.isEmpty }
 
-    /// True if an operator means this seat by a word: the name of its node, or its number in the territory.
+    /// True if an operator's argument identifies this seat, by its node's name or by its number in the territory.
     package func isCalled(_ word: String) -> Bool { word == name || word == String(seat) }
 
     /// True if the centre still waits for this node: for its report, or for the entries that the report names.
@@ -334,11 +335,11 @@ package struct CentreApplied: Sendable {
     package var seats: [CentreSeat]
     /// Last serial of each of the centre's provisional series that changed.
     package var counters: [SerialCounter]
-    /// Highest stamp of the applied entries. The centre's next stamp is later.
+    /// Highest timestamp of the applied entries. The centre's next timestamp is later.
     package var stamp: Stamp
-    /// First day after which something must be judged, such as the end of a grace. Nil if nothing waits.
+    /// Earliest pending deadline, such as the last day of a grace period; nil if there is none.
     package var nextDue: Day?
-    /// Last applied index that survives a loss of power. The log may be cut up to here.
+    /// Last applied index that survives a loss of power. The log may be compacted up to here.
     package var durable: LogIndex = 0
     /// Level in force after these entries.
     package var level = Level.first
@@ -357,14 +358,14 @@ package struct CentreApplied: Sendable {
 /// Decisions of one turn. The shell executes them in this order:
 /// 1. `immediateEffects` can start at once.
 /// 2. `persist` and `seats` are stored in one transaction.
-/// 3. `effectsAfterCommit` are released, and `apply` goes to the applier, which works beside the turns.
+/// 3. `effectsAfterCommit` are released, and `apply` goes to the applier, which runs concurrently.
 /// 4. The next turn follows at once with the input `stored`. The results of the applier arrive later as `applied`.
 package struct CentreTurn: Sendable {
     /// Writes of the Raft log, in order.
     package var persist: [LogWrite] = []
     /// Committed entries to apply, in order.
     package var apply: [Replica.CommittedRange] = []
-    /// Seats with changed passes or downlink positions, stored in the same transaction.
+    /// Seats with changed session tokens or downlink positions, stored in the same transaction.
     package var seats: [CentreSeat] = []
     package var effectsAfterCommit: [EffectAfterCommit] = []
     package var immediateEffects: [ImmediateEffect] = []
@@ -440,7 +441,7 @@ package struct CentreContact: Hashable, Sendable {
     package private(set) var last: EntryIndex?
     /// Time of its last report that nothing was left to send, by the centre's wall clock.
     package private(set) var completeMilliseconds: UInt64?
-    /// True if it was restored and may still add earlier entries with their old stamps, by its last report.
+    /// True if it was restored and may still add earlier entries with their old timestamps, by its last report.
     package private(set) var isRestoring = false
     package private(set) var watch = BacklogWatch()
     /// Why its last session was refused; nil while it is admitted.

@@ -1,30 +1,30 @@
 package import Consensus
 package import Wire
 
-/// Copy of the centre's store at a follower, and the follower's answer to an offer.
+/// Raft snapshot that a follower fetches or holds, and the follower's answer to an offer.
 ///
-/// 1. A follower fetches a copy to its end, also after a change of leader. All nodes have the same rows, so any node's
-///    copy is valid. Only if no part arrives for a while, the follower starts with another copy.
-/// 2. The follower names a complete copy to the current leader. If the copy is older than the leader's log, the leader
-///    offers its own again, and the follower fetches that one.
+/// 1. A follower fetches a snapshot to its end, also after a change of leader. All nodes have the same rows, so any
+///    node's snapshot is valid. Only if no part arrives for a while, the follower starts with another snapshot.
+/// 2. The follower reports a complete snapshot to the current leader. If the snapshot is older than the leader's log,
+///    the leader offers its own again, and the follower fetches that one.
 package struct CopyInHand: Sendable {
-    /// Copy that is being fetched, its source, and the time of the last part.
+    /// Snapshot that is being fetched, its source, and the time of the last part.
     package private(set) var wanted: (copy: StoreCopy, from: ReplicaID, lastPart: ContinuousClock.Instant)?
-    /// Complete copy on this node.
+    /// Complete snapshot on this node.
     package private(set) var staged: StoreCopy?
     /// Replica that made the last offer: the current leader.
     package private(set) var leader: ReplicaID?
-    /// Last offer to which this follower replied with the copy that it already has. The same offer a second time is
+    /// Last offer to which this follower replied with the snapshot that it already has. The same offer a second time is
     /// accepted.
     private var answeredOffer: StoreCopy?
 
     package enum Answer: Hashable, Sendable {
-        /// This copy is complete here. The reply is `copyStaged`.
+        /// This snapshot is complete here. The reply is `copyStaged`.
         case staged
-        /// Another copy is complete here and may be sufficient. The reply is `copyOffered`.
+        /// Another snapshot is complete here and may be sufficient. The reply is `copyOffered`.
         case another(StoreCopy)
         case fetch
-        /// Another copy is being fetched, so there is no reply yet.
+        /// Another snapshot is being fetched, so there is no reply yet.
         case wait
     }
 
@@ -53,7 +53,7 @@ package struct CopyInHand: Sendable {
 
     package mutating func partCame(now: ContinuousClock.Instant) { wanted?.lastPart = now }
 
-    /// Notes that the copy is complete.
+    /// Notes that the snapshot is complete.
     package mutating func finish(_ copy: StoreCopy) {
         wanted = nil
         staged = copy

@@ -3,45 +3,45 @@ import Uplink
 package import Vault
 package import Wire
 
-/// Copies of the leader's store for followers that need older entries than the log holds. One copy serves all of them.
-/// The type is a value: the caller gives the time.
+/// Snapshots for followers that need older entries than the log holds. One snapshot serves all of them. The type reads
+/// no clock: the caller passes the time.
 ///
-/// A follower is `waiting` until a copy is ready, then `offered`, then `staged` when it has the whole copy. It leaves
-/// the list when it has caught up. If a copy cannot be made, its followers wait, and the leader tries again after a
-/// pause.
+/// A follower is `waiting` until a snapshot is ready, then `offered`, then `staged` when it has the whole snapshot. It
+/// leaves the list when it has caught up. If a snapshot cannot be made, its followers wait, and the leader tries again
+/// after a pause.
 package struct CopyOffers: Sendable {
     enum Stage: Hashable, Sendable {
         case waiting
         case offered(StoreCopy, at: ContinuousClock.Instant)
-        /// The follower has the copy. Raft messages deliver its head.
+        /// The follower has the snapshot. Raft messages deliver its head.
         case staged(StoreCopy, at: ContinuousClock.Instant)
     }
 
     /// Time without an answer after which an offer is repeated.
     private static let patience = Duration.seconds(5)
-    /// Time between two attempts to make a copy.
+    /// Time between two attempts to make a snapshot.
     package static let pause = Duration.seconds(10)
-    /// Time without a request after which a copy from an earlier lead is deleted.
+    /// Time without a request after which a snapshot from an earlier term is deleted.
     private static let keeping = Duration.seconds(60)
-    /// Time after the last request for a part in which a follower checks the copy, installs it and starts again.
+    /// Time after the last request for a part in which a follower checks the snapshot, installs it and starts again.
     static let installing = Duration.seconds(600)
-    /// Time between two log messages about copies that cannot be made.
+    /// Time between two log messages about snapshots that cannot be made.
     private static let silence = Duration.seconds(60)
 
     private(set) var followers: [ReplicaID: Stage] = [:]
     /// Size of the next part on the present connection to each follower.
     private var partSizes: [ReplicaID: BatchSize] = [:]
-    /// Copy on this node's disk.
+    /// Snapshot on this node's disk.
     package private(set) var copy: StoreCopy?
-    /// True if this node has lost the lead since it offered `copy`. Followers that are not in `followers` may still be
-    /// fetching it.
+    /// True if this node has lost leadership since it offered `copy`. Followers that are not in `followers` may still
+    /// be fetching it.
     private var isOfEarlierLead = false
     private var isMaking = false
     /// Time and reason of the last failed attempt.
     private var failure: (at: ContinuousClock.Instant, reason: String)?
     /// Time of the last message in the log about a failure.
     private var toldAt: ContinuousClock.Instant?
-    /// Time of the last request for a part, or of the last message that a follower has a copy from another node.
+    /// Time of the last request for a part, or of the last message that a follower has a snapshot from another node.
     private var askedAt: ContinuousClock.Instant
 
     package init(now: ContinuousClock.Instant) { askedAt = now }
@@ -49,9 +49,9 @@ package struct CopyOffers: Sendable {
     /// Task for the caller.
     package enum Duty: Hashable, Sendable {
         case offer(StoreCopy, to: ReplicaID)
-        /// Find or make a copy for the waiting followers, and report `made` or `failed`.
+        /// Find or make a snapshot for the waiting followers, and report `made` or `failed`.
         case provide
-        /// Delete the copy, because no follower needs it.
+        /// Delete the snapshot, because no follower needs it.
         case remove
     }
 
@@ -59,7 +59,7 @@ package struct CopyOffers: Sendable {
 
     package mutating func needed(by replica: ReplicaID) { followers[replica] = .waiting }
 
-    /// Returns true if this follower needs a copy or is receiving one.
+    /// Returns true if this follower needs a snapshot or is receiving one.
     package func serves(_ replica: ReplicaID) -> Bool { followers[replica] != nil }
 
     /// Returns the tasks that are due. Call this at intervals while this node leads.
@@ -76,7 +76,7 @@ package struct CopyOffers: Sendable {
             return !isRetired(replica)
         }
         guard !followers.isEmpty else {
-            // A copy that is still being made is removed when it is complete.
+            // A snapshot that is still being made is removed when it is complete.
             guard !isMaking, hadFollowers || copy != nil else { return [] }
             if copy != nil, isOfEarlierLead, now - askedAt <= Self.keeping { return [] }
             copy = nil
@@ -100,8 +100,8 @@ package struct CopyOffers: Sendable {
         return duties
     }
 
-    /// Forgets the present copy, because a new one replaces it. Followers that were still fetching it wait for the new
-    /// one.
+    /// Forgets the present snapshot, because a new one replaces it. Followers that were still fetching it wait for the
+    /// new one.
     package mutating func begin() {
         guard let former = copy else { return }
         copy = nil
@@ -110,17 +110,17 @@ package struct CopyOffers: Sendable {
         }
     }
 
-    /// Forgets a copy that the log no longer continues, so that its followers get a new one.
+    /// Forgets a snapshot that is older than the start of the log, so that its followers get a new one.
     ///
-    /// - Returns: true if the caller must delete the copy. False if it was replaced already, or if `provide` is about
-    ///   to replace it.
+    /// - Returns: true if the caller must delete the snapshot. False if it was replaced already, or if `provide` is
+    ///   about to replace it.
     package mutating func outdated(_ old: StoreCopy) -> Bool {
         guard copy == old, !isMaking else { return false }
         begin()
         return true
     }
 
-    /// Offers a new copy to all waiting followers.
+    /// Offers a new snapshot to all waiting followers.
     package mutating func made(_ copy: StoreCopy, now: ContinuousClock.Instant) -> [Duty] {
         isMaking = false
         failure = nil
@@ -133,7 +133,7 @@ package struct CopyOffers: Sendable {
         return waiting.map { .offer(copy, to: $0) }
     }
 
-    /// Notes that a copy could not be made or had to be deleted. Its followers wait for the next copy.
+    /// Notes that a snapshot could not be made or had to be deleted. Its followers wait for the next snapshot.
     ///
     /// - Returns: true if the failure belongs in the log now.
     package mutating func failed(_ reason: String, now: ContinuousClock.Instant) -> Bool {
@@ -146,7 +146,7 @@ package struct CopyOffers: Sendable {
         return true
     }
 
-    /// Returns the reason why a follower waits for a copy; nil if it needs none or is receiving one.
+    /// Returns the reason why a follower waits for a snapshot; nil if it needs none or is receiving one.
     package func trouble(with replica: ReplicaID) -> String? {
         followers[replica] == .waiting ? failure?.reason : nil
     }
@@ -162,9 +162,9 @@ package struct CopyOffers: Sendable {
         }
     }
 
-    /// Notes that a follower has the whole copy.
+    /// Notes that a follower has the whole snapshot.
     ///
-    /// - Returns: the head of the log for the follower; nil if it was offered another copy.
+    /// - Returns: the head of the log for the follower; nil if it was offered another snapshot.
     package mutating func staged(
         _ digest: Digest, by replica: ReplicaID, now: ContinuousClock.Instant
     ) -> SnapshotHead? {
@@ -173,14 +173,14 @@ package struct CopyOffers: Sendable {
         return copy.head
     }
 
-    /// Notes that a follower has a valid copy from another node.
+    /// Notes that a follower has a valid snapshot from another node.
     package mutating func holds(_ copy: StoreCopy, _ replica: ReplicaID, now: ContinuousClock.Instant) {
         askedAt = now
         followers[replica] = .staged(copy, at: now)
     }
 
     /// Returns true if this node has the requested part. A request also counts as an answer to the offer. A follower
-    /// that requests a deleted copy waits for the next one. For example, it lost its copy in a restart.
+    /// that requests a deleted snapshot waits for the next one. For example, it lost its snapshot in a restart.
     package mutating func wanted(
         _ digest: Digest, offset: UInt64, by replica: ReplicaID, now: ContinuousClock.Instant
     ) -> Bool {
@@ -202,8 +202,8 @@ package struct CopyOffers: Sendable {
         return partSizes[replica, default: BatchSize()].bytes
     }
 
-    /// Returns true if a copy from before this entry is being made, or was fetched recently by a follower that is not
-    /// caught up yet. Without the log from there on, the copy is useless.
+    /// Returns true if a snapshot from before this entry is being made, or was fetched recently by a follower that is
+    /// not caught up yet. Without the log from there on, the snapshot is useless.
     package func needsLog(before index: LogIndex, now: ContinuousClock.Instant) -> Bool {
         if isMaking { return true }
         guard now - askedAt < Self.installing else { return false }
@@ -215,11 +215,12 @@ package struct CopyOffers: Sendable {
         }
     }
 
-    // MARK: After the lead
+    // MARK: After stepping down
 
-    /// Ends all offers, because this node no longer leads. A follower can still fetch the rest of the copy.
+    /// Ends all offers, because this node no longer leads. A follower can still fetch the rest of the snapshot.
     ///
-    /// - Returns: true if the log was kept for followers but there is no copy here, so that the caller must release it.
+    /// - Returns: true if the log was kept for followers but there is no snapshot here, so that the caller must release
+    ///   it.
     @discardableResult
     package mutating func stepDown(now: ContinuousClock.Instant) -> Bool {
         let hadFollowers = !followers.isEmpty
@@ -230,8 +231,8 @@ package struct CopyOffers: Sendable {
         return hadFollowers && copy == nil && !isMaking
     }
 
-    /// Returns true if the copy is no longer requested. The caller must then delete it and release the log. Call this
-    /// at intervals while another node leads.
+    /// Returns true if the snapshot is no longer requested. The caller must then delete it and release the log. Call
+    /// this at intervals while another node leads.
     package mutating func isOld(now: ContinuousClock.Instant) -> Bool {
         guard copy != nil, !isMaking, now - askedAt > Self.keeping else { return false }
         copy = nil
@@ -242,8 +243,8 @@ package struct CopyOffers: Sendable {
 // MARK: - Disk space
 
 extension CopyOffers {
-    /// Returns the free bytes that a new copy needs: for the store, twice for the index, and for the log that is kept
-    /// until the copy has arrived.
+    /// Returns the free bytes that a new snapshot needs: for the store, twice for the index, and for the log that is
+    /// kept until the snapshot has arrived.
     package static func bytesNeeded(store: UInt64, index: UInt64) -> UInt64 {
         let copy = store + 2 * index
         return copy + min(copy, UInt64(CentreTurnLimits.logBytesForCopies))

@@ -1,29 +1,29 @@
 package import Consensus
 
-/// Decides when a node cuts its log behind destructions. Until then, a new member without the destroyed keys waits: it
-/// can use neither the log nor an older copy of the store.
+/// Decides when a node compacts its log past an erasure of personal data. Until then, a new member must wait: without
+/// the destroyed keys, it can use neither the log nor an older snapshot.
 package struct ErasureCut: Sendable {
-    /// Time that a member gets to apply a destruction, before it needs a copy of the store.
+    /// Time that a member gets to apply an erasure, before it needs a snapshot.
     package static let patience = Duration.seconds(600)
-    /// Time that a copy in use gets to arrive. The transfer of a large store can take hours.
+    /// Time that a snapshot in use gets to arrive. The transfer of a large store can take hours.
     package static let copyPatience = Duration.seconds(86_400)
 
-    /// Last act behind which the log was cut.
+    /// Index of the last erasure through which the log was compacted.
     package private(set) var cut: LogIndex = 0
-    /// Time since which the log is kept for an act after `cut`.
+    /// Time since which the log is retained for an erasure after `cut`.
     private var since: ContinuousClock.Instant?
-    /// Last time at which a copy needed the log.
+    /// Last time at which a snapshot needed the log.
     private var copyUsedAt: ContinuousClock.Instant?
     private let patience: Duration
 
     /// - Parameter patience: a shorter time for a simulated node, whose whole run takes less than a minute.
     package init(patience: Duration = ErasureCut.patience) { self.patience = patience }
 
-    /// Returns true, once for each act, if the log must be cut through this act now.
+    /// Returns true, once for each operation, if the log must be compacted through this operation now.
     ///
     /// - Parameters:
-    ///   - isCopyInUse: true if a member is receiving a copy from before the act.
-    ///   - isApplied: true if no other member needs the act from the log.
+    ///   - isCopyInUse: true if a member is receiving a snapshot from before the operation.
+    ///   - isApplied: true if no other member needs the operation from the log.
     package mutating func isDue(
         through act: LogIndex, isCopyInUse: Bool, isApplied: Bool, now: ContinuousClock.Instant
     ) -> Bool {

@@ -3,30 +3,30 @@ package import Wire
 
 /// Reason why a voter is a worse leader than others. A later case is worse than an earlier one.
 package enum LeadObstacle: Comparable, Sendable {
-    /// The derived tables differ from those of most voters. The voter can take another store only as a follower.
+    /// The derived tables differ from those of most voters. The voter can install a snapshot only as a follower.
     case differentStore
     /// The voter can apply nothing until its search index is complete.
     case incompleteIndex
-    /// The leader's clock sets the year of numbers and ends periods, so this voter must not lead at all.
+    /// The leader's clock sets the year of numbers and expires deadlines, so this voter must not lead at all.
     case wrongClock
 
-    /// Returns the worst obstacle that a node reports of itself. Programs below level 5 report none.
+    /// Returns the worst obstacle that a node reports of itself. Versions below level 5 report none.
     package init?(reportedIn state: PeerState) {
         guard state.hasWrongClock || state.lacksIndex else { return nil }
         self = state.hasWrongClock ? .wrongClock : .incompleteIndex
     }
 
-    /// Returns true if the first voter is better off than the second. Nil stands for a voter without an obstacle.
+    /// Returns true if the first voter is healthier than the second. Nil stands for a voter without an obstacle.
     package static func isLess(_ first: Self?, than second: Self?) -> Bool {
         guard let second else { return false }
         return first.map { $0 < second } ?? true
     }
 }
 
-/// Rule by which a leader passes the lead on by itself.
+/// Decides when a leader transfers leadership automatically.
 ///
-/// The lead goes only to a voter that is strictly better off, so voters whose states stay the same never pass it in a
-/// circle. A report can be outdated, and an earlier program reports nothing. So a node also waits between two attempts.
+/// Leadership goes only to a strictly healthier voter, so it never cycles among voters whose states stay the same. A
+/// report can be stale, and an older version reports nothing, so a node also waits between two attempts.
 struct LeadHandover: Sendable {
     /// Time between two attempts of one node. During an attempt, the group accepts nothing.
     static let pauseMilliseconds: UInt64 = 60_000
@@ -35,7 +35,7 @@ struct LeadHandover: Sendable {
     private var reports: [ReplicaID: LeadObstacle?] = [:]
     /// Members whose derived tables differ from those of most voters.
     var strays: [ReplicaID] = []
-    /// Steady time of the last attempt.
+    /// Monotonic time of the last attempt.
     private var lastAttempt: UInt64?
 
     mutating func note(_ obstacle: LeadObstacle?, of peer: ReplicaID) { reports.updateValue(obstacle, forKey: peer) }
@@ -49,9 +49,9 @@ struct LeadHandover: Sendable {
         return known
     }
 
-    /// Returns the voter that is best off among those that are better off than the leader.
+    /// Returns the healthiest voter among those that are healthier than the leader.
     ///
-    /// - Parameter voters: voters that could take the lead at once, the preferred one first.
+    /// - Parameter voters: voters that could become leader at once, the preferred one first.
     func heir(of leader: ReplicaID, among voters: [ReplicaID]) -> ReplicaID? {
         let obstacles = obstacles
         let better = voters.filter { reports[$0] != nil && LeadObstacle.isLess(obstacles[$0], than: obstacles[leader]) }

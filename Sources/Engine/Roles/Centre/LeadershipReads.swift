@@ -4,11 +4,11 @@ import Vault
 
 /// Request that waits until a quorum confirms that this replica leads.
 enum LeadershipWaiter: Sendable {
-    /// A read, with the steady time in milliseconds at which it arrived.
+    /// A read, with the monotonic time in milliseconds at which it arrived.
     case ticket(Ticket, ReadScope, since: UInt64)
     case hello(ComparedHello)
 
-    /// Refuses a read. A hello needs no answer, because a node that loses the lead closes all sessions.
+    /// Refuses a read. A hello needs no answer, because a node that loses leadership closes all sessions.
     fileprivate func refuse(_ turn: inout CentreTurn) {
         guard case .ticket(let ticket, _, _) = self else { return }
         turn.effectsAfterCommit.append(.readable(ticket, nil))
@@ -23,8 +23,8 @@ struct ComparedHello: Sendable {
     var digest: Digest?
 }
 
-/// Reads and hellos that need a confirmed lead. Each one waits for an established leader, then for the quorum. A read
-/// of the journal also waits until the confirmed index is applied.
+/// Reads and hellos that need confirmed leadership (Raft's ReadIndex). Each one waits for an established leader, then
+/// for the quorum. A read of the audit log also waits until the confirmed index is applied.
 struct LeadershipReads: Sendable {
     private var waiting: [LeadershipWaiter] = []
     /// Requests that the replica is confirming, by context.
@@ -60,9 +60,10 @@ struct LeadershipReads: Sendable {
         }
     }
 
-    /// Handles the confirmation of the lead. Returns the hello that can be judged now, if the request was a hello.
+    /// Handles the confirmation of leadership. Returns the hello that can be validated now, if the request was a hello.
     ///
-    /// - Parameter isOpen: true if this leader has applied every entry of earlier terms, and no raise is under way.
+    /// - Parameter isOpen: true if this leader has applied every entry of earlier terms, and no level upgrade is under
+    ///   way.
     mutating func confirm(
         _ context: UInt64, at index: LogIndex, applied: LogIndex, isOpen: Bool, _ turn: inout CentreTurn
     ) -> ComparedHello? {

@@ -3,17 +3,17 @@ package import Records
 package import Vault
 import Wire
 
-/// Acts of the centre on their way into the log, with the stamps and serials that they draw.
+/// Batches the centre's own operations into proposals, and assigns their timestamps and serial numbers.
 struct OwnActs: Sendable {
-    /// Last stamp that this node has drawn or applied.
+    /// Last timestamp that this node has assigned or applied.
     private(set) var stamp: Stamp
-    /// Last serials drawn for proposals, and last serials of applied entries. Serials whose proposal never entered the
-    /// log are drawn again.
+    /// Last serials assigned to proposals, and last serials of applied entries. Serials whose proposal never entered
+    /// the log are reused.
     private var drawn: [String: UInt32] = [:]
     private var applied: [String: UInt32] = [:]
-    /// Acts that wait for this leader's start entry, or for acts that are not committed yet.
+    /// Operations that wait for this leader's start entry, or for operations that are not committed yet.
     private var held: [(ticket: Ticket, acts: [OwnAct])] = []
-    /// Acts of this turn. They share one entry of the log, up to its maximum size.
+    /// Operations of this turn. They share one entry of the log, up to its maximum size.
     private var turnActs = TurnActs()
 
     init(stamp: Stamp, counters: [SerialCounter]) {
@@ -23,9 +23,9 @@ struct OwnActs: Sendable {
 
     private static func series(_ kind: String, _ year: UInt16) -> String { "\(kind)/\(year)" }
 
-    // MARK: Stamps and serials
+    // MARK: Timestamps and serials
 
-    /// Continues after the stamp and the serials of applied entries.
+    /// Continues after the timestamp and the serials of applied entries.
     mutating func learn(_ stamp: Stamp, _ counters: [SerialCounter]) {
         self.stamp = max(self.stamp, stamp)
         for counter in counters {
@@ -35,7 +35,7 @@ struct OwnActs: Sendable {
         }
     }
 
-    /// Resets the serials at the start of a lead or after a refused proposal. Each series continues after what is
+    /// Resets the serials at the start of a term or after a refused proposal. Each series continues after what is
     /// applied or under way.
     mutating func rewind(underWay: [Proposed] = []) {
         drawn = applied
@@ -71,27 +71,27 @@ struct OwnActs: Sendable {
         return Entry(stamp: stamp, seen: 0, body: body)
     }
 
-    // MARK: Waiting acts
+    // MARK: Waiting operations
 
     mutating func hold(_ ticket: Ticket, _ acts: [OwnAct]) { held.append((ticket, acts)) }
 
-    /// Returns the waiting acts once their number reaches the number of uncommitted ones. With many callers, many acts
-    /// share one entry and its write on every voter. A single caller never waits. Nobody waits longer than the commit
-    /// of earlier acts takes.
+    /// Returns the waiting operations once their number reaches the number of uncommitted ones. With many callers, many
+    /// operations share one entry and its write on every voter. A single caller never waits. No caller waits longer
+    /// than the commit of earlier operations takes.
     mutating func release(uncommitted: Int) -> [(ticket: Ticket, acts: [OwnAct])] {
         guard held.count >= min(uncommitted, CentreTurnLimits.ticketsHeld) else { return [] }
         defer { held = [] }
         return held
     }
 
-    // MARK: Acts of one turn
+    // MARK: Operations of one turn
 
-    /// Bytes of this turn's acts that are not proposed yet.
+    /// Bytes of this turn's operations that are not proposed yet.
     var bytes: Int { turnActs.bytes }
 
-    /// Adds the acts of one caller to this turn's acts, or refuses them.
+    /// Adds the operations of one caller to this turn's operations, or refuses them.
     ///
-    /// - Returns: earlier acts that must be proposed first, because one entry cannot hold all of them.
+    /// - Returns: earlier operations that must be proposed first, because one entry cannot hold all of them.
     mutating func add(
         _ ticket: Ticket, _ acts: [OwnAct], at level: Level, by clock: ClockWatch, _ turn: inout CentreTurn,
         _ moment: Moment
@@ -119,7 +119,7 @@ struct OwnActs: Sendable {
         return turnActs.shares.isEmpty ? nil : turnActs
     }
 
-    /// Encodes the acts of one caller. An entry that the voters cannot decode must not enter the log.
+    /// Encodes the operations of one caller. An entry that the voters cannot decode must not enter the log.
     private mutating func encode(
         _ acts: [OwnAct], at level: Level, by clock: ClockWatch, _ moment: Moment
     ) -> (entries: [[UInt8]], refusal: OwnOutcome?) {
@@ -142,7 +142,8 @@ struct OwnActs: Sendable {
 }
 
 extension OwnAct {
-    /// Returns the act that binds a seat to the key of its node. The centre then refuses connections with other keys.
+    /// Returns the operation that binds a seat to the key of its node. The centre then refuses connections with other
+    /// keys.
     package static func certified(_ author: AuthorNumber, name: String, key: Digest) -> OwnAct {
         .control(
             .member(
@@ -175,7 +176,7 @@ extension OwnOutcome {
 }
 
 extension CentreTurn {
-    /// Answers all acts of a caller with the same outcome.
+    /// Answers all operations of a caller with the same outcome.
     mutating func answer(_ ticket: Ticket, _ outcome: OwnOutcome, acts: Int) {
         effectsAfterCommit.append(.answer(ticket, Array(repeating: outcome, count: acts)))
     }

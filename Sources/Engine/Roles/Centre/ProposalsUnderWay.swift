@@ -2,18 +2,18 @@ import Consensus
 
 /// Proposals of this node that are neither applied nor refused.
 ///
-/// The type counts their bytes and tickets. Later batches wait for room, and later acts wait for earlier tickets. Each
-/// proposal must leave the counts, whatever its end.
+/// The type counts their bytes and tickets. Later batches wait for room, and later operations wait for earlier tickets.
+/// Each proposal must be subtracted again, whatever its outcome.
 struct ProposalsUnderWay: Sendable {
     /// Proposals of this turn that the Raft log has not accepted yet, by context.
     private var asked: [UInt64: Proposed] = [:]
     /// Proposals that the Raft log has accepted, by the index of their entry. The Raft log holds the payloads.
     private var entries: [LogIndex: (term: Term, proposed: Proposed)] = [:]
-    /// Bytes of all proposals under way.
+    /// Bytes of all proposals in flight.
     private(set) var bytes = 0
-    /// Bytes of those that the applier has not worked through. A new act waits for them.
+    /// Bytes of those that the applier has not processed. A new operation waits for them.
     private(set) var waitingBytes = 0
-    /// Tickets whose acts are not committed yet.
+    /// Tickets whose operations are not committed yet.
     private(set) var tickets = 0
 
     var isEmpty: Bool { asked.isEmpty && entries.isEmpty }
@@ -52,7 +52,7 @@ struct ProposalsUnderWay: Sendable {
         return proposed
     }
 
-    /// Marks the proposals up to an index as worked through. After an undone transaction they are reported again.
+    /// Marks the proposals up to an index as processed. After a rolled-back transaction they are reported again.
     mutating func work(through last: LogIndex) {
         for index in entries.compactMap({ $0.key <= last && !$0.value.proposed.isWorked ? $0.key : nil }) {
             entries[index]?.proposed.isWorked = true

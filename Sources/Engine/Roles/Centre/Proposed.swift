@@ -9,9 +9,9 @@ struct Proposed: Sendable {
         case batch(Session)
         /// A batch that arrived in a bundle.
         case carried(Ticket)
-        /// A batch that another node of the author's territory has sent on its line.
+        /// A batch that another node of the author's territory has sent on its connection.
         case copy(Session)
-        /// Acts of the centre. The shares assign the outcomes to the tickets, in order.
+        /// Operations of the centre. The shares assign the outcomes to the tickets, in order.
         case own([Share])
         /// The start entry of this leader.
         case start
@@ -53,10 +53,10 @@ struct Proposed: Sendable {
     /// Number of callers that wait for the result.
     var tickets: Int { if case .own(let shares) = origin { shares.count } else { 0 } }
 
-    /// Time of the proposal, in steady milliseconds.
+    /// Time of the proposal, in monotonic milliseconds.
     var askedAt: UInt64 = 0
     var isCommitted = false
-    /// True once the applier has worked through the proposal, in a transaction that is still open.
+    /// True once the applier has processed the proposal, in a transaction that is still open.
     var isWorked = false
 
     /// Releases the payload. `bytes` keeps its size.
@@ -65,7 +65,7 @@ struct Proposed: Sendable {
     }
 }
 
-/// Acts of one turn that will share a proposal.
+/// Operations of one turn that will share a proposal.
 struct TurnActs: Sendable {
     var shares: [Proposed.Share] = []
     var entries: [[UInt8]] = []

@@ -1,7 +1,7 @@
 package import Consensus
 
-/// Rule for a node whose turns stand still, mostly because its disk hangs. Its other threads still keep connections and
-/// answer callers, from the state that the last turn has left.
+/// Rule for a node whose event loop has stalled, usually because its disk hangs. Its other threads still keep
+/// connections open and answer callers, from the state of the last iteration.
 package enum Standstill {
     /// Time without a turn from which the node counts as stalled. Other voters elect a leader much sooner.
     package static let milliseconds: UInt64 = 5_000

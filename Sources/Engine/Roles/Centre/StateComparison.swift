@@ -1,20 +1,20 @@
 package import Consensus
 package import Wire
 
-/// Comparison of the derived tables of all members, which must be equal after the same entry of the log.
+/// Compares the derived tables of all members, which must be equal at the same log index.
 ///
-/// Every member sends its last sums to the others. A sum covers all rows that were digested before, so a member that
-/// differs once differs at every later position, and no message is needed at a certain moment.
+/// Every member sends its latest checksums to the others. Checksums are cumulative, so a member that differs once
+/// differs at every later index. No message therefore has to arrive at a particular time.
 package struct StateComparison: Sendable {
-    /// Sums that a node keeps and sends.
+    /// Number of checksums that a node keeps and sends.
     package static let sent = 8
-    /// Positions that are remembered. Members can be some seconds apart.
+    /// Number of log indices whose checksums are kept. Members can be some seconds apart.
     private static let positions = 64
 
     package enum Finding: Hashable, Sendable {
         /// More than half of the voters agree, and these members do not.
         case strays([ReplicaID], at: LogIndex)
-        /// These voters differ, and none of their answers has a majority. Nobody knows which one is right.
+        /// These voters differ, and no checksum has a majority, so the correct one is unknown.
         case disputed([ReplicaID], at: LogIndex)
     }
 
@@ -24,7 +24,7 @@ package struct StateComparison: Sendable {
 
     /// - Parameter received: the member's last sums, oldest first.
     package mutating func note(_ received: [StateSum], of member: ReplicaID) {
-        // A member that has taken an older copy computes later sums again.
+        // A member that has installed an older snapshot recomputes the later checksums.
         if let last = received.last {
             for index in sums.keys where index > last.index { sums[index]?[member] = nil }
         }
@@ -33,10 +33,10 @@ package struct StateComparison: Sendable {
         for old in sums.keys.sorted().dropLast(Self.positions) { sums[old] = nil }
     }
 
-    /// Returns the difference at the newest position that decides; nil if there is none.
+    /// Returns the mismatch at the newest index with enough checksums to decide; nil if there is none.
     package func finding(among voters: [ReplicaID]) -> Finding? {
         let positions = sums.keys.sorted(by: >)
-        // The sums of all voters give the final answer. But a voter can be away.
+        // An index with checksums from all voters is conclusive, but a voter can be offline.
         var decisive = positions.first { index in voters.allSatisfy { sums[index]?[$0] != nil } }
         if decisive == nil { decisive = positions.first { majority(at: $0, of: voters) != nil } }
         if decisive == nil {

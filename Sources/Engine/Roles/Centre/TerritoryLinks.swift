@@ -5,7 +5,7 @@ import Uplink
 struct TerritorySession: Sendable {
     var peer: CentrePeer
     var receiver: UplinkReceiver
-    /// Random pass for the welcome of this session. It is used once.
+    /// Random session token for the welcome of this session. It is used once.
     var pass: [UInt8]
     var carrier: CarrierSession
 
@@ -84,7 +84,7 @@ struct TerritoryLinks: Sendable {
     mutating func updateContact(
         _ session: Session, _ seats: CentreSeats, _ moment: Moment, _ change: (inout CentreContact) -> Void
     ) -> AuthorNumber? {
-        // The refusal of a copy says nothing about the node that is connected.
+        // Refusing a clone must not change the contact of the node that is connected.
         guard let author = links[session]?.author(in: seats), sessions(of: author).allSatisfy({ $0 == session })
         else { return nil }
         var contact = contacts[author] ?? CentreContact(isConnected: true, heardMilliseconds: 0, refusal: nil)

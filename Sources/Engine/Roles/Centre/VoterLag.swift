@@ -1,6 +1,6 @@
 import Consensus
 
-/// Distance in time between this node's applier and the commit of its log.
+/// Tracks how long committed entries wait for this node's applier.
 struct OwnLag: Sendable {
     /// Ticks for which a committed entry may wait for the applier.
     private static let ticks = 6
@@ -25,14 +25,14 @@ struct OwnLag: Sendable {
     func isLong(applied: LogIndex) -> Bool { commits.count == Self.ticks && max(worked, applied) < commits[0] }
 }
 
-/// Rule by which a leader slows a backlog down while no quorum keeps up with it.
+/// Throttles a backlog at the leader while no quorum applies it fast enough.
 ///
-/// A new leader answers no act before it has applied its whole log. A follower stores entries much faster than it
-/// applies them, so without this rule that wait would grow with the length of a backlog. If a quorum keeps up, one
-/// of its voters can succeed the leader, so slower voters do not matter.
+/// A new leader answers no operation before it has applied its whole log. A follower stores entries much faster than it
+/// applies them, so without this rule that wait would grow with the length of a backlog. If a quorum keeps up, one of
+/// its voters can succeed the leader, so slower voters do not matter.
 ///
-/// No voter can stop the centre by this rule. Acts are never held, some cards always pass, and a voter that applies
-/// nothing is not waited for.
+/// No voter can stop the centre by this rule. Operations are never held, some cards always get through, and a voter
+/// that applies nothing is not waited for.
 struct VoterLag: Sendable {
     /// Bytes of batches for each tick while the backlog is slowed: some 100 cards a second.
     private static let bytesPerTick = 4 << 10

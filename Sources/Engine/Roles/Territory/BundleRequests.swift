@@ -2,13 +2,13 @@ package import Records
 package import Uplink
 package import Vault
 
-/// Requests of a territory's node in a bundle. A line would carry them one after another, each after an answer. A
+/// Requests of a territory's node in a bundle. A connection would carry them one after another, each after an answer. A
 /// bundle has them all, so that one receipt can bring a new seat together with its former logs.
 package struct BundleRequests: Sendable {
     private let seat: TerritorySeat
     private let state: TerritoryState
     private let told: EntryIndex
-    /// Reason why the node needs a new seat; nil if it needs none, or is a second copy that gets none.
+    /// Reason why the node needs a new seat; nil if it needs none, or is a clone that gets none.
     package let cause: Reseat.Cause?
     /// False if the log cannot continue the centre's, so that only the request for a new seat travels.
     package let sendsEntries: Bool
@@ -78,7 +78,7 @@ extension FormerLogRequest {
 
 extension TerritoryState {
     /// Returns the part of a former log's batch that the node needs next; nil if there is none. A receipt can come
-    /// twice, or after a line has brought some of its entries.
+    /// twice, or after a connection has brought some of its entries.
     package func wanted(of batch: Batch) -> Batch? {
         // The role compares a batch of another node's log with its copy.
         if formers.contains(where: { $0.author.number == batch.author && $0.kind != .continued }) { return batch }

@@ -2,7 +2,7 @@ package import Records
 package import Uplink
 package import Vault
 
-/// Progress of one former log on its way back from the centre (design, "Lost data"), or of the copy of a log that
+/// Progress of downloading a former seat's log from the centre (design, "Lost data"), or of replicating a log that
 /// another node of the territory writes.
 package struct FormerProgress: Hashable, Sendable {
     package enum Kind: UInt8, Hashable, Sendable {
@@ -32,7 +32,7 @@ package struct FormerProgress: Hashable, Sendable {
     package var key: Digest?
     /// Last entry of this log that the centre has. Nil for a continued log.
     package var frontier: Frontier?
-    /// Last entry of the own log that this log's node is known to have.
+    /// Last entry of this node's log that this log's node is known to have.
     package var acknowledged: EntryIndex = 0
 
     package init(
@@ -60,7 +60,7 @@ package struct FormerProgress: Hashable, Sendable {
         return offset < work.local.count && work.local[offset] == bytes
     }
 
-    /// Sets aside the entries after `index`, which only this node has. They are appended under the new author later.
+    /// Quarantines the entries after `index`, which only this node has. They are appended under the new author later.
     mutating func setAside(after index: EntryIndex, _ work: inout TurnWork) {
         guard local > index else { return }
         work.turn.taken.append(.setAside(after: LogAddress(author: author, index: index), last: local))
@@ -75,7 +75,7 @@ package struct FormerProgress: Hashable, Sendable {
 }
 
 extension [FormerProgress] {
-    /// Sets aside the entries after the end of the centre's log. They never reached the centre, so no request is
+    /// Quarantines the entries after the end of the centre's log. They never reached the centre, so no request is
     /// needed. Returns true if there were any.
     mutating func setAsideEnds(_ work: inout TurnWork) -> Bool {
         let places = indices.filter {
@@ -90,13 +90,14 @@ extension [FormerProgress] {
 }
 
 /// Entry of a diverged log, ready to be appended to the present log. Its references are rewritten, and its blocks are
-/// sealed again.
+/// encrypted again.
 package struct MovedEntry: Sendable {
     /// Row of the entry in the table `aside`.
     package var row: Int64
     package var origin: Origin
     package var entry: Entry
-    /// Data of a document: its id, a blind token of its content if that could be opened, and those of its search terms.
+    /// Data of a document: its id, a blind token of its content if that could be decrypted, and those of its search
+    /// terms.
     package var identity: RecordID?
     package var content: Token?
     package var tokens: [Token]
@@ -127,7 +128,7 @@ package struct MovedEntry: Sendable {
     }
 }
 
-/// New address of an entry that was set aside.
+/// New address of a quarantined entry.
 package struct MovedRow: Hashable, Sendable {
     package var row: Int64
     /// Nil for an entry that is not moved: the start of a node with its salt has no meaning in another log.

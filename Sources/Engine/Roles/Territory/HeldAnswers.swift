@@ -1,6 +1,6 @@
 import Records
 
-/// Answers that wait until the partner has the entries that they name. None waits longer than
+/// Responses that wait until the partner has stored the entries they refer to. None waits longer than
 /// `PartnerLimits.waitMilliseconds`, which also bounds their number.
 struct HeldAnswers: Sendable {
     enum Answer: Sendable {
@@ -12,7 +12,7 @@ struct HeldAnswers: Sendable {
 
     private var waiting: [(answer: Answer, needs: EntryIndex, since: UInt64)] = []
 
-    /// Time since which the oldest answer waits, by the steady clock.
+    /// Time since which the oldest answer waits, by the monotonic clock.
     var oldest: UInt64? { waiting.first?.since }
 
     mutating func add(_ answer: Answer, of own: AuthorNumber, now: UInt64) {
@@ -47,7 +47,7 @@ struct HeldAnswers: Sendable {
                     $0.index(in: last.author) > last.index ? .unavailable(.indefinite(reason)) : $0
                 }
                 effects.append(.answer(ticket, shown))
-            // An access entry has no number, and reads are served with one copy.
+            // An audit entry has no number, and reads are served with one copy.
             case .recorded(let ticket, let at): effects.append(.recorded(ticket, at: at))
             case .shows(let ticket, _): effects.append(.answer(ticket, [.unavailable(.indefinite(reason))]))
             }

@@ -29,10 +29,10 @@ package enum PartnerInput: Sendable {
     /// The dial of `call` has opened no session, for this reason.
     case callFailed(String)
     case received(Session, PartnerMessage)
-    /// Answers `read`: the digest after the requested entry of the own log, and the entries that follow.
+    /// Answers `read`: the digest after the requested entry of this node's log, and the entries that follow.
     case read(Session, after: Frontier, entries: [[UInt8]])
     /// A read is about to show numbers of own entries up to this one. `recorded` permits it, and `answer` with the
-    /// outcome `unavailable` forbids it, as for an access entry.
+    /// outcome `unavailable` forbids it, as for an audit entry.
     case shows(Ticket, upTo: EntryIndex)
 }
 
@@ -43,7 +43,8 @@ package enum PartnerEffect: Sendable {
     case send(Session, PartnerMessage)
     /// Close the connection after its last message has left. `down` need not follow.
     case close(Session, reason: String)
-    /// Read the own log after this entry; no entries if `maximumBytes` is 0. `PartnerInput.read` returns the result.
+    /// Read this node's log after this entry; no entries if `maximumBytes` is 0. `PartnerInput.read` returns the
+    /// result.
     case read(Session, after: EntryIndex, maximumBytes: Int)
 }
 
@@ -68,10 +69,10 @@ package struct Pairing: Hashable, Sendable {
     package var acknowledged: EntryIndex = 0
     /// Time of the partner's last message. This node does not know what the partner has registered since.
     package var heardMilliseconds: UInt64?
-    /// Lead of the partner's clock over this node's, in milliseconds; nil if they agree to some minutes.
+    /// How far the partner's clock is ahead of this node's, in milliseconds; nil if they agree within some minutes.
     package var clockOffset: Int64?
 
-    /// Number of disks that have the entry of a number that is shown now.
+    /// Number of disks that store an entry before its number is returned, in the current phase.
     package var copies: Int { phase == .paired ? 2 : 1 }
 }
 
@@ -88,8 +89,8 @@ package enum PartnerLimits {
     package static let batchBytes = UplinkLimits.batchBytes
     /// Bytes without an acknowledgement from which no further batch is sent.
     package static let windowBytes = 2 << 20
-    /// Connections that have not sent their hello yet.
+    /// Maximum number of connections that have not sent their hello yet.
     package static let greetings = 8
-    /// Longest rest after a loss of the partner. A pairing that lasts this long ends the count of losses.
+    /// Longest backoff after a loss of the partner. A pairing that lasts this long resets the count of losses.
     package static let longestRestMilliseconds: UInt64 = 60_000
 }

@@ -6,24 +6,24 @@ import Vault
 struct Partnership: Sendable {
     let settings: PartnerSettings
     var pairing = Pairing()
-    /// Random number of this run.
+    /// Random number that identifies this run of the process.
     var life: UInt64 = 0
     /// Connections that wait for the other side's hello.
     var greetings: [PartnerConnection] = []
     var link: PartnerLink?
     var held = HeldAnswers()
-    /// Time of the partner's last message by the steady clock; before the first one, the time of the start.
+    /// Time of the partner's last message by the monotonic clock; before the first one, the time of the start.
     var heardAt: UInt64 = 0
     /// Time of the next dial; nil during a dial.
     var callAt: UInt64? = 0
     /// True from the start until a known partner has compared its copy with this log, or the wait has ended. These
-    /// files can be an older image, whose next numbers are already on paper.
+    /// files can be an older image, whose next numbers are already issued.
     var isStarting = false
-    /// Finding that the partner has entries of the own log that this node lacks; nil without one.
+    /// Explanation for the operator if the partner has entries of this node's log that this node lacks; otherwise nil.
     var outrun: String?
     /// Last own entry that the partner must acknowledge before the node is paired. Answers wait from then on.
     var goal: EntryIndex?
-    /// Phases that the journal has since the node was last paired, or `paired` alone.
+    /// Phases recorded in the audit log since the node was last paired. While paired, only `paired`.
     var journalled: Set<Pairing.Phase> = []
     /// Last reason in the operator's log. A dial that fails for the same reason is not logged again.
     var remarked: String?
@@ -42,7 +42,7 @@ struct PartnerConnection: Sendable {
     var openedAt: UInt64
 }
 
-/// Session with the partner. It also tracks the stream of the own log to the partner.
+/// Session with the partner. It also tracks the stream of this node's log to the partner.
 struct PartnerLink: Sendable {
     var connection: PartnerConnection
     var author: AuthorNumber
@@ -55,13 +55,13 @@ struct PartnerLink: Sendable {
     var asked: EntryIndex?
     /// Position of the partner's request while the own digest there is read.
     var unchecked: Frontier?
-    /// Last own entry that was sent; nil until the partner's copy is known to be a prefix of the own log.
+    /// Last own entry that was sent; nil until the partner's copy is known to be a prefix of this node's log.
     var sent: Frontier?
     /// Ends and sizes of the batches without an acknowledgement.
     var underWay: [(end: Frontier, bytes: Int)] = []
     /// Size of the next read of the store. It grows with each acknowledgement.
     var batchSize = BatchSize(most: PartnerLimits.batchBytes)
-    /// End of the own log when the running read of the store was requested; nil without one.
+    /// End of this node's log when the running read of the store was requested; nil without one.
     var readsUpTo: EntryIndex?
     /// True if the last read has reached that end, so that only the turns since then are left to send.
     var isNearEnd = false
@@ -70,8 +70,8 @@ struct PartnerLink: Sendable {
     var hasRoom: Bool { underWay.reduce(0) { $0 + $1.bytes } < PartnerLimits.windowBytes }
 }
 
-/// Rest before the next pairing. Each loss of the partner costs callers two seconds and the journal three entries, so a
-/// link that fails again and again is trusted later each time: after one second, two, four, and so on.
+/// Exponential backoff before the next pairing. Each loss of the partner delays callers by two seconds and adds three
+/// audit entries. A flapping link therefore waits longer each time: one second, two, four, and so on.
 struct PartnerRest: Sendable {
     private(set) var until: UInt64 = 0
     private var losses = 0

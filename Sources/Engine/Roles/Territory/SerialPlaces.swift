@@ -1,6 +1,6 @@
 import Records
 
-/// Places of the series in `TerritoryState.counters`, so that a number is found without a search.
+/// Indices of the series in `TerritoryState.counters`, so that a number is found without a search.
 struct SerialPlaces: Sendable {
     private var places: [Series: Int] = [:]
 
@@ -15,7 +15,7 @@ struct SerialPlaces: Sendable {
         }
     }
 
-    /// Draws the next serial of a series. Returns nil if none is left.
+    /// Assigns the next serial of a series. Returns nil if none is left.
     mutating func next(kind: String, year: UInt16, in counters: inout [SerialCounter]) -> Serial? {
         let place = place(kind, year, &counters)
         guard counters[place].last < UInt32.max else { return nil }
@@ -29,7 +29,7 @@ struct SerialPlaces: Sendable {
         counters[place].last -= 1
     }
 
-    /// Continues a series after `number`, if it has not come so far.
+    /// Advances a series to `number`, unless it is already further.
     mutating func raise(kind: String, to number: Serial, in counters: inout [SerialCounter]) {
         let place = place(kind, number.year, &counters)
         counters[place].last = max(counters[place].last, number.serial)

@@ -1,7 +1,7 @@
 import Uplink
 
 extension Territory {
-    /// Handles a message of the centre that arrived in a receipt. While the line works, only its messages count.
+    /// Handles a message of the centre that arrived in a receipt. It is ignored while the node is online.
     mutating func takeCarried(_ ticket: Ticket, _ message: UplinkMessage, _ work: inout TurnWork) {
         if let obstacle { return work.turn.effectsAfterCommit.append(.carried(ticket, obstacle)) }
         let lackedLogs = !state.hasAllFormerLogs
@@ -31,7 +31,7 @@ extension Territory {
     /// Reason why nothing of a receipt can be stored now. Without space, the turn would be repeated at once.
     private var obstacle: ReceiptOutcome? { hasSpace ? (hasIndex ? nil : .indexing) : .diskFull }
 
-    /// Stores a receipt that arrived as a file. It contains the same frontier and items as a line would bring.
+    /// Stores a receipt that arrived as a file. It contains the same frontier and items as a connection would bring.
     mutating func takeCarried(
         _ ticket: Ticket, _ frontier: Frontier, _ downlink: Downlink, _ work: inout TurnWork
     ) {
@@ -40,7 +40,7 @@ extension Territory {
         if state.hasAllFormerLogs {
             if !downlink.items.isEmpty, let refusal = store(downlink, &work) { outcome = .refused(refusal) }
         } else if !downlink.items.isEmpty {
-            // Downlink items refer to records of the former logs, as on a line.
+            // Downlink items refer to records of the former logs, as on a connection.
             work.turn.remarks.append(
                 "the receipt's downlink items are not stored: the former logs are not whole")
         }
@@ -53,7 +53,7 @@ extension Territory {
 }
 
 extension TerritoryInput {
-    /// Message of the centre, from the line or from a receipt.
+    /// Message of the centre, from the connection or from a receipt.
     var message: UplinkMessage? {
         switch self {
         case .received(_, let message), .carriedMessage(_, let message): message

@@ -13,10 +13,10 @@ package enum CopyRead: Hashable, Sendable {
 
 /// State of the delivery for absent nodes in one session.
 struct Delivery: Sendable {
-    /// The centre's frontier that the batch under way continues, and the time of its read. One batch is under way at
+    /// The centre's frontier that the batch in flight continues, and the time of its read. One batch is under way at
     /// most, so a returning owner waits for no more.
     var underWay: (after: Frontier, since: UInt64)?
-    /// Opening in another log that the centre must have before the next entry of an author (`OpeningOrder`).
+    /// For each author, the opening entry in another log that must reach the centre first (`OpeningOrder`).
     var waitsFor: [UInt32: LogAddress] = [:]
     /// Last report on the copies, and its time.
     var reported: [LogCopy]?
@@ -155,10 +155,10 @@ extension Territory {
 
 /// Order of the entries of a territory's logs on their way to the centre.
 ///
-/// An amendment does not pass the opening of its record, because the centre would report V011 to its sender until the
-/// opening arrives. An opening is older than its amendments, so no wait is mutual.
+/// An amendment must not overtake the entry that opens its record, because the centre would report V011 to its sender
+/// until the opening arrives. An opening is older than its amendments, so the waits cannot deadlock.
 package enum OpeningOrder {
-    /// Returns the place of the first entry whose record was opened in another log by an entry that the centre lacks,
+    /// Returns the offset of the first entry whose record was opened in another log by an entry that the centre lacks,
     /// and that opening.
     package static func firstWaiting(
         in entries: [[UInt8]], of author: AuthorNumber, _ known: (RecordID) -> KnownDocument?,

@@ -3,7 +3,7 @@ import Uplink
 import Vault
 import Wire
 
-/// Streams of a session with the partner: the copy of its log, and the own log.
+/// Streams of a session with the partner: the copy of its log, and this node's log.
 ///
 /// A request names the end of the copy, with the digest there. The owner compares that with its log before it sends or
 /// counts anything. It then sends each turn's entries without a further request, as far as the window allows.
@@ -29,7 +29,7 @@ extension Territory {
             let at = LogAddress(author: log.author, index: log.held)
             let appended = AppendedEntry(at: at, entry: entry, bytes: bytes, indexed: copied(entry, at: at, &work))
             work.turn.taken.append(.former(appended, seat: log.seat))
-            // A correction gets a later stamp than its record. A clock that is far ahead must not reach this log.
+            // A correction gets a later timestamp than its record. A clock that is far ahead must not reach this log.
             if entry.stamp.milliseconds <= latest { state.stamp = max(state.stamp, entry.stamp) }
         }
         (log.local, log.digest) = (log.held, batch.digest)
@@ -81,7 +81,7 @@ extension Territory {
         work.send(.asked(request), to: link.session)
     }
 
-    // MARK: The own log
+    // MARK: This node's log
 
     mutating func take(_ request: FormerLogRequest, _ pair: inout Partnership, _ work: inout TurnWork) {
         guard let link = pair.link else { return }
@@ -107,7 +107,7 @@ extension Territory {
         if end == after { acknowledge(end, &pair, work) } else { stopOutrun(by: end, &pair, &work) }
     }
 
-    /// Notes that the partner has the own log up to this entry.
+    /// Notes that the partner has this node's log up to this entry.
     private func acknowledge(_ end: Frontier, _ pair: inout Partnership, _ work: TurnWork) {
         guard var link = pair.link.take() else { return }
         // The partner's disk can be an older image. It then has less than it had acknowledged.
@@ -134,7 +134,7 @@ extension Territory {
     var outrunFence: String? { state.fence?.hasSuffix(Self.outrun) == true ? state.fence : nil }
 
     /// Ends this log, because the partner has entries of it that this node lacks. The next numbers of this seat may be
-    /// on paper already. As with copied files, the node delivers its entries, and gets a new seat.
+    /// issued already. As with copied files, the node delivers its entries, and gets a new seat.
     private mutating func stopOutrun(by end: Frontier, _ pair: inout Partnership, _ work: inout TurnWork) {
         let finding = end.index > state.last ? "ends at entry \(state.last), before" : "differs from"
         let reason =
@@ -144,7 +144,7 @@ extension Territory {
         restoring.trust = .copied
         restoring.told = max(restoring.told, end.index > state.last ? end.index : 0)
         work.turn.effectsAfterCommit.append(.startDecided)
-        // The fence lasts through a restart at which the partner is away.
+        // Store the fence, so that it survives a restart while the partner is offline.
         guard hasSpace, state.fence == nil else { return }
         state.fence = reason
         work.turn.isDurable = true

@@ -1,6 +1,6 @@
 import Uplink
 
-/// Search for a line to the centre. `DialPlan` decides, and the shell dials one route at a time.
+/// Connects to the centre. `DialPlan` chooses the routes, and the shell dials one at a time.
 extension Territory {
     mutating func perform(_ step: DialPlan.Step, _ work: inout TurnWork) {
         switch step {

@@ -2,12 +2,12 @@ import Uplink
 
 /// Trust in a node's files after a start: only a node with the files that it last wrote may assign numbers.
 ///
-/// 1. If an older copy of the files was restored, its next numbers may already be on paper. The machine itself detects
+/// 1. If an older copy of the files was restored, its next numbers may already be issued. The machine itself detects
 ///    copied files. Only the centre can detect the restored image of a whole machine or file system.
-/// 2. So a node waits with new numbers until the centre answers. It continues without an answer if a dial fails, if the
-///    line closes first, or after `TerritoryLimits.firstWordMilliseconds`.
+/// 2. So a node assigns no numbers until the centre answers. It continues without an answer if a dial fails, if the
+///    connection closes first, or after `TerritoryLimits.firstWordMilliseconds`.
 /// 3. A node with copied files assigns no numbers under its old author. If the centre admits it, the node first sends
-///    the entries that it has, because their numbers are promised. Then it requests a new seat.
+///    the entries that it has, because their numbers are already issued. Then it requests a new seat.
 package enum DirectoryTrust: Hashable, Sendable {
     case confirmed
     /// The files seem to be those of the last run, but the centre has not confirmed it.
@@ -46,8 +46,8 @@ extension Territory {
 
     mutating func endStartWait(_ work: inout TurnWork) {
         guard restoring.trust == .unconfirmed, work.moment.steadyMilliseconds >= restoring.waitsUntil else { return }
-        // After a crash the index is complete by now. A lost one can take minutes, so callers get a refusal instead of
-        // waiting. The check begins again with the line.
+        // After a crash the index is complete by now. Rebuilding a lost index can take minutes, so callers get a
+        // refusal instead of waiting. The check begins again when the node can connect.
         guard hasIndex else { return work.turn.effectsAfterCommit.append(.startDecided) }
         startServing(unconfirmedBecause: "the centre has not answered since the start", &work)
     }

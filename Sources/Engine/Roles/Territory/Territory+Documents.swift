@@ -2,11 +2,11 @@ import Records
 import Vault
 import Wire
 
-/// Registration of documents and accesses: each gets an address and a stamp, and a document also gets a number.
+/// Registration of documents and accesses: each gets an address and a timestamp, and a document also gets a number.
 extension Territory {
     mutating func submit(_ draft: Draft, _ work: inout TurnWork) -> SubmitOutcome {
-        // A repeated document keeps its number, whatever the node's state. A document that another territory registered
-        // is no repeat, even if this node holds the record: it gets a number here for the same record.
+        // A retried document keeps its number, whatever the node's state. A document that another territory registered
+        // is not a retry, even if this node holds the record: it gets a number here for the same record.
         if let known = work.known(draft.identity), isOwn(known.at.author) {
             return outcome(ofRepeat: draft, of: known, isPlaced: work.current(draft.identity) != nil)
         }
@@ -14,7 +14,7 @@ extension Territory {
         appendStart(&work)
         let at = LogAddress(author: seat.author, index: state.last + 1)
         let (record, opening): (RecordID, LogAddress)
-        // Intake has then read the record. The index has only one of several records with the same id.
+        // If true, intake has already read the record. The index has only one of several records with the same id.
         let namesOpening = !draft.act.opens && !draft.writes.seenEntries.isEmpty
         switch draft.act {
         case .register, .zero:
@@ -71,7 +71,7 @@ extension Territory {
 
     /// Returns the outcome of a draft whose id this territory has registered before.
     ///
-    /// - Parameter isPlaced: false for a document that was set aside, until its entry is moved into the new log.
+    /// - Parameter isPlaced: false for a document that was quarantined, until its entry is moved into the new log.
     private func outcome(ofRepeat draft: Draft, of known: KnownDocument, isPlaced: Bool) -> SubmitOutcome {
         let isComparable = known.content != nil && isPlaced
         guard isComparable || !(state.awaitsDownlink || state.mustRebuildIndex) else {
@@ -113,8 +113,8 @@ extension Territory {
         work.turn.effectsAfterCommit.append(.recorded(ticket, at: at))
     }
 
-    /// Appends the waiting start entry, which contains the salt of this run. It must precede every entry that is sealed
-    /// under that salt.
+    /// Appends the waiting start entry, which contains the salt of this run. It must precede every entry that is
+    /// encrypted with that salt.
     mutating func appendStart(_ work: inout TurnWork) {
         guard hasSpace, let control = start else { return }
         start = nil

@@ -1,23 +1,26 @@
 import Records
 import Wire
 
-/// Last phase after a diverged log (design, "Lost data"): entries that were set aside are appended under the new
-/// author. Each turn appends a bounded number. Each entry keeps its first origin, however often it moves. Its new
-/// address is stored in the same transaction, so an interrupted move continues where it stopped.
+/// Moves quarantined entries into this node's current log (design, "Lost data").
+///
+/// When a log diverges from the centre's, the entries that only this node has are quarantined. The last phase of the
+/// recovery appends them again under the new author, a bounded number in each turn. An entry keeps its original address
+/// as its `origin`, however often it moves. Its new address is stored in the same transaction, so an interrupted move
+/// resumes where it stopped.
 extension Territory {
-    /// True while entries that were set aside are moved. Documents wait, because a new one may repeat one of them. The
-    /// move starts only after the restart with a new index. Before that, the node cannot open the blocks of former
-    /// seats, and the index has old addresses.
+    /// True while quarantined entries are being moved. New documents must wait, because one may be a retry of a
+    /// quarantined document. The move starts only after the restart that rebuilds the index. Before that, the node
+    /// cannot decrypt the blocks of former seats, and the index has stale addresses.
     ///
-    /// Entries that cannot be read stay aside until their edition or key arrives. Documents do not wait for them.
+    /// Unreadable entries stay in quarantine until their edition or key arrives. They do not block new documents.
     var isMoving: Bool { canMove && !restoring.isMoveHeld }
 
     private var canMove: Bool {
         state.aside > 0 && !state.awaitsDownlink && !state.mustRebuildIndex && restoring.trust == .confirmed && hasIndex
     }
 
-    /// Requests the next entries, sealed for the places after the end of the log. Without space, `retryMoving` requests
-    /// them later.
+    /// Asks the shell for the next quarantined entries, re-encrypted for the next free log indices. If the disk is
+    /// full, `retryMoving` asks later.
     mutating func continueMoving(_ work: inout TurnWork) {
         guard canMove, hasSpace else { return }
         appendStart(&work)
@@ -25,7 +28,7 @@ extension Territory {
         work.turn.immediateEffects.append(.moveAside)
     }
 
-    /// Repeats a request without an answer, for example after a full disk.
+    /// Requests quarantined entries again after a timeout, for example because the disk was full.
     mutating func retryMoving(_ work: inout TurnWork) {
         guard work.moment.steadyMilliseconds >= restoring.moveAskedAt + TerritoryLimits.moveAgainMilliseconds else {
             return
@@ -33,7 +36,9 @@ extension Territory {
         continueMoving(&work)
     }
 
-    /// - Parameter entries: empty if none of the waiting entries can be read. `retryMoving` then asks again.
+    /// Appends the quarantined entries that the shell has re-encrypted for the indices from `first` on.
+    ///
+    /// - Parameter entries: empty if no quarantined entry is readable. `retryMoving` then asks again.
     mutating func take(moved entries: [MovedEntry], first: EntryIndex, _ work: inout TurnWork) {
         guard !entries.isEmpty else {
             if !restoring.isMoveHeld {
@@ -42,7 +47,7 @@ extension Territory {
             restoring.isMoveHeld = true
             return
         }
-        // If another entry took the place, the shell must seal the entries again for later places.
+        // If another entry was appended at `first` meanwhile, the shell must re-encrypt for later indices.
         guard hasSpace, first == state.last + 1 else { return continueMoving(&work) }
         for moved in entries {
             do throws(WireError) {
@@ -103,7 +108,7 @@ extension Territory {
             serials.raise(kind: document.kind, to: document.number, in: &state.counters)
             return document.number
         }
-        // In practice no log of 2^40 entries has 2^32 documents of one kind in a year.
+        // The series does not run out in practice: no log of 2^40 entries has 2^32 documents of one kind in a year.
         return serials.next(kind: document.kind, year: document.number.year, in: &state.counters) ?? document.number
     }
 }

@@ -15,12 +15,12 @@ struct OtherLogs: Sendable {
     var delivery = Delivery()
 }
 
-/// Copies of the territory's other logs, measured against the centre (design, "Partners").
+/// Copies of the territory's other logs, reconciled with the centre (design, "Partners").
 ///
 /// 1. A copy begins when the centre sends the author's keys.
 /// 2. The partner usually fills it. If the centre has more and the partner sends nothing, the centre fills it.
-/// 3. The centre's log decides. Entries that differ from it, or follow the end of an ended log, are set aside and moved
-///    into this node's log.
+/// 3. The centre's log is authoritative. Entries that differ from it, or follow the end of an ended log, are
+///    quarantined and moved into this node's log.
 extension Territory {
     /// True while the centre is known to have entries of the territory that this node lacks.
     package var lacksCopiedEntries: Bool {
@@ -37,7 +37,7 @@ extension Territory {
         return lacksCopiedEntries || seat.seat > 1 && state.pass.isEmpty && state.downlink == 0
     }
 
-    /// Entries of the copies after which a receipt must bring the centre's logs, if those are longer.
+    /// Position in each copy from which a receipt must supply the centre's entries, if the centre has more.
     package var copyRequests: [Frontier] {
         state.formers.filter { $0.kind != .continued }.map { copy in
             let end = Frontier(author: copy.author.number, index: copy.held, digest: copy.digest)
@@ -139,7 +139,7 @@ extension Territory {
         }
         guard copy.held < log.frontier.index else { return nil }
         let end = Frontier(author: log.author, index: copy.held, digest: copy.digest)
-        // The line is slower than the link to the partner, and can have a cap.
+        // Prefer the partner: the connection to the centre is slower, and can have a bandwidth cap.
         guard partnership?.link?.author == copy.author else { return end }
         guard let lag = others.lagging[log.author], lag.held == copy.held else {
             others.lagging[log.author] = (copy.held, now)
@@ -170,7 +170,7 @@ extension Territory {
         keep(copy, &work)
     }
 
-    /// Advances the shared part of a copy through a batch, and cuts the copy at the first entry that differs.
+    /// Advances the shared part of a copy through a batch, and truncates the copy at the first entry that differs.
     private mutating func compare(_ copy: inout FormerProgress, with batch: Batch, _ work: inout TurnWork) {
         var common = shared(copy)
         guard batch.first <= common.index + 1, work.localFirst == LogAddress(author: copy.author, index: batch.first)
@@ -187,7 +187,7 @@ extension Territory {
         if common.index == copy.held { others.differing.remove(batch.author) }
     }
 
-    /// Sets aside the entries of a copy that the centre will never accept. The index has their addresses, so the node
+    /// Quarantines the entries of a copy that the centre will never accept. The index has their addresses, so the node
     /// restarts, and then moves them into its own log.
     private mutating func cut(_ copy: inout FormerProgress, after common: Frontier, _ work: inout TurnWork) {
         copy.setAside(after: common.index, &work)
@@ -200,7 +200,7 @@ extension Territory {
 }
 
 extension TerritoryInput {
-    /// The centre's list of the territory's other logs, from the line or from a receipt.
+    /// The centre's list of the territory's other logs, from the connection or from a receipt.
     fileprivate var logs: [TerritoryLog]? {
         switch self {
         case .received(_, .logs(let logs)), .carriedMessage(_, .logs(let logs)): logs

@@ -10,7 +10,7 @@ extension Territory {
         defer { partnership = pair }
         holdAnswers(&pair, &work)
         askPartner(&pair, &work)
-        // The node registers nothing before its index is complete, so the wait of the start begins then.
+        // The node registers nothing before its index is complete, so the startup timeout begins then.
         if !hasIndex, pair.isStarting { pair.heardAt = work.steady }
         pair.held.release(upTo: pair.pairing.acknowledged, into: &work.turn.effectsAfterCommit)
         decidePhase(&pair, &work)
@@ -72,7 +72,7 @@ extension Territory {
         pair.enter(.paired, &work)
     }
 
-    /// Appends a journal entry for a new phase. While numbers have one copy, each phase gets one entry at most.
+    /// Appends an audit entry for a new phase. While numbers have one copy, each phase gets one entry at most.
     private mutating func journalPhase(_ pair: inout Partnership, _ work: inout TurnWork) {
         let phase = pair.pairing.phase
         guard !pair.journalled.contains(phase), phase != .catchingUp || pair.link?.sent != nil else { return }
@@ -96,7 +96,7 @@ extension Territory {
 }
 
 extension Pairing {
-    /// Start of the action of a `ControlEntry.member` that records a phase. The phase follows.
+    /// Prefix of the action of a `ControlEntry.member` that records a phase. The name of the phase follows it.
     package static let action = "partner."
 }
 

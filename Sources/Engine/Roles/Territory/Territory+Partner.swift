@@ -93,7 +93,7 @@ extension Territory {
         _ connection: PartnerConnection, _ level: Level, _ pair: inout Partnership, _ work: inout TurnWork
     ) {
         guard level >= .fifth else {
-            // An older program cannot read a refusal.
+            // An older version cannot read a refusal.
             let reason = """
                 partners need level 5, and one of the nodes works at level \(level.number): upgrade both, and raise \
                 the level at the centre
@@ -171,7 +171,7 @@ extension Territory {
                 """
         }
         guard log.kind == .partner else { return "seat \(log.seat) has ended: join its machine again with a token" }
-        // Certificates of any age pass the transport, so a seat without a known key admits none.
+        // The transport accepts certificates of any age, so a seat without a known key must admit no node.
         guard log.key == key else {
             return "the node that claims seat \(log.seat) has another key than the centre has named"
         }
@@ -194,7 +194,7 @@ extension Partnership {
         pairing.heardMilliseconds = work.moment.wallMilliseconds
     }
 
-    /// Names a wrong clock. The copy continues, because the other clock changes nothing in this node's log.
+    /// Warns if the clocks differ. Replication continues, because the other clock changes nothing in this node's log.
     fileprivate mutating func noteClock(_ wall: UInt64, _ work: inout TurnWork) {
         let lead = Int64(clamping: wall) - Int64(clamping: work.moment.wallMilliseconds)
         let isOff = lead.magnitude > ClockWatch.remarkMilliseconds

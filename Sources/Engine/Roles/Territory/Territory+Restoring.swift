@@ -4,7 +4,7 @@ import Vault
 import Wire
 
 /// Recovery of a territory's node whose log cannot continue (design, "Lost data"). The node requests a new seat,
-/// receives the logs of its former seats, and then the downlink. Only after that it opens earlier blocks.
+/// receives the logs of its former seats, and then the downlink. Only then does it decrypt earlier blocks.
 extension Territory {
     // MARK: A new seat
 
@@ -104,7 +104,7 @@ extension Territory {
         state.formers.firstIndex { $0.author.number == batch.author && $0.kind == .continued && !$0.isWhole }
     }
 
-    /// Stores entries of a former log from the line or from a receipt. Returns the reason if that fails.
+    /// Stores entries of a former log from the connection or from a receipt. Returns the reason if that fails.
     mutating func store(former batch: Batch, _ work: inout TurnWork) -> String? {
         guard let place = place(of: batch) else { return nil }
         var log = state.formers[place]
@@ -125,14 +125,14 @@ extension Territory {
         return isReadable ? nil : "entry \(log.held + 1) of author \(batch.author) cannot be decoded"
     }
 
-    /// Closes a session that has declined the downlink, because all former logs have arrived since its hello.
+    /// Closes the session once all former logs have arrived. Its hello declined the downlink, so a new one is needed.
     mutating func leaveWhole(_ session: Session, _ work: inout TurnWork) {
         work.turn.remarks.append("this node has all former logs of \(seat.territory)")
         leave(session, "all former logs are here: the next session starts the downlink", &work)
     }
 
     /// Compares a batch of the centre's log with the stored log. At the first difference, the stored entries from there
-    /// on are set aside. Missing entries are then stored, unless another former log is still to be compared. In that
+    /// on are quarantined. Missing entries are then stored, unless another former log is still to be compared. In that
     /// case the centre sends them again later.
     ///
     /// - Returns: false if an entry cannot be decoded. The entries before it are stored.
@@ -185,13 +185,12 @@ extension Territory {
             isRepeat: before.map { isOwn($0.at.author) } ?? false)
     }
 
-    /// True if the index may contain documents that were set aside. Other persons' documents can now have their
-    /// addresses.
+    /// True if the index may contain quarantined documents. Other persons' documents can now have their addresses.
     package var mayKnowSetAside: Bool { !state.formers.isEmpty && (state.awaitsDownlink || state.mustRebuildIndex) }
 
     // MARK: Downlink after a new seat
 
-    /// Sets the downlink position that the node must reach before it opens earlier blocks. A person's data may have
+    /// Sets the downlink position that the node must reach before it decrypts earlier blocks. A person's data may have
     /// been destroyed since the copy was made.
     mutating func awaitDownlink(through downlinkLast: DownlinkPosition, _ work: inout TurnWork) {
         guard state.awaitsDownlink, state.hasAllFormerLogs else { return }
@@ -213,18 +212,18 @@ extension Territory {
 /// State of a recovery between turns. The store holds the rest.
 struct Restoring: Sendable {
     var trust = DirectoryTrust.confirmed
-    /// Time by the steady clock until which an unconfirmed node waits for the centre.
+    /// Time by the monotonic clock until which an unconfirmed node waits for the centre.
     var waitsUntil = UInt64.max
     var cause: Reseat.Cause?
     /// Seed of the new author's key tree. The shell stores the seed before it is used.
     var seed: Secret?
-    /// Last reported index of the own log, if the log now ends before it; otherwise 0.
+    /// Last reported index of this node's log, if the log now ends before it; otherwise 0.
     var told: EntryIndex = 0
     var isAsking = false
     var askedAt: UInt64 = 0
     var batchSize = BatchSize()
     var downlinkGoal: DownlinkPosition?
     var moveAskedAt: UInt64 = 0
-    /// True once only entries that cannot be read wait to be moved.
+    /// True once all remaining quarantined entries are unreadable.
     var isMoveHeld = false
 }

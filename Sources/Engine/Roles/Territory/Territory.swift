@@ -21,8 +21,9 @@ package struct TerritorySeat: Hashable, Sendable {
     }
 }
 
-/// State machine of one territory's node. It assigns indices, stamps and provisional numbers, chains the log, sends it
-/// to the centre, and stores the downlink. It holds no records: each turn looks up the earlier documents that it needs.
+/// State machine of one territory's node. It assigns indices, timestamps and provisional numbers, chains the log, sends
+/// it to the centre, and stores the downlink. It holds no records: each turn looks up the earlier documents that it
+/// needs.
 ///
 /// In each turn `reads(for:)` names the documents to look up, and `step` decides. Then the shell commits the turn and
 /// releases its effects (`TerritoryTurn`). The decisions depend on the inputs alone, so the simulator runs the same
@@ -34,7 +35,7 @@ package struct Territory: Sendable {
 
     var uplink: UplinkSender
     var dialling = DialPlan()
-    /// Limit that the centre sets for this territory's data on the line.
+    /// Bandwidth cap that the centre sets for this territory.
     package var cap: LineCap { uplink.cap }
 
     package var stalledSeconds: UInt64? { uplink.stalledSeconds }
@@ -48,8 +49,8 @@ package struct Territory: Sendable {
     /// Start entry of this run until it is appended. It cannot be appended while the node must not write.
     var start: ControlEntry?
     var hasSpace = true
-    /// False until the search index is complete. Before, the node registers nothing, and has no line: what arrives must
-    /// be looked up.
+    /// False until the search index is complete. Until then, the node registers nothing and stays offline, because
+    /// incoming entries must be looked up in the index.
     private(set) var hasIndex: Bool
     private var probedAt: UInt64 = 0
     var clock = ClockWatch()
@@ -97,7 +98,7 @@ package struct Territory: Sendable {
         for input in inputs {
             switch input {
             case .submit(_, let drafts):
-                // Drafts are read in their list, because a copy of one takes longer than this work.
+                // Access the drafts by index, because copying one costs more than this work.
                 for place in drafts.indices {
                     identities.append(drafts[place].identity)
                     if drafts[place].record != drafts[place].identity { identities.append(drafts[place].record) }

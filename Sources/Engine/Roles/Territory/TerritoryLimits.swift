@@ -6,11 +6,11 @@ package enum TerritoryLimits {
     package static let turnBytes = 2 << 20
     /// Time between two checks of a full disk for free space.
     package static let probeMilliseconds: UInt64 = 1_000
-    /// Maximum time that a node waits for the centre after a start before it assigns numbers. A hello on a line with a
-    /// round trip of 600 ms takes less, and a clerk can wait that long.
+    /// Maximum time that a node waits for the centre after a start before it assigns numbers. A hello on a connection
+    /// with a round trip of 600 ms takes less, and a clerk can wait that long.
     package static let firstWordMilliseconds: UInt64 = 5_000
-    /// Lag of the clock behind the last stamp from which the operator is warned.
+    /// Lag of the clock behind the last timestamp from which the operator is warned.
     package static let clockRemarkMilliseconds: UInt64 = 5_000
-    /// Time without an answer after which entries that were set aside are requested again.
+    /// Time without an answer after which quarantined entries are requested again.
     package static let moveAgainMilliseconds: UInt64 = 5_000
 }

@@ -30,7 +30,7 @@ extension Territory {
         case .capped(let from, let cap) where from == session:
             uplink.capped(cap, now: now, wallMilliseconds: work.moment.wallMilliseconds)
         case .received(let from, let message) where from == session:
-            // The centre's clock can be corrected while the line is open.
+            // The centre's clock can be corrected while the connection is open.
             if case .keepAlive(let wall, _, _) = message { noteTime(ofCentre: wall, &work) }
             perform(uplink.received(message, now: now), &work)
         case .logRead(let from, let first, let entries) where from == session:
@@ -107,7 +107,7 @@ extension Territory {
     private mutating func take(_ downlink: Downlink, _ work: inout TurnWork) {
         guard let session else { return }
         if let refusal = store(downlink, &work) { return leave(session, refusal, &work) }
-        // Acknowledges only items that this line has sent. A receipt file may have brought later ones.
+        // Acknowledges only items that this connection has sent. A receipt file may have brought later ones.
         work.takenUpTo = min(state.downlink, downlink.first + UInt64(downlink.items.count) - 1)
     }
 
@@ -161,7 +161,7 @@ package struct TerritoryStatus: Hashable, Sendable {
     package var last: EntryIndex
     package var frontier: EntryIndex
     package var backlog: UInt64
-    /// True if the centre has welcomed the node and the line is open.
+    /// True if the centre has welcomed the node and the connection is open.
     package var isConnected: Bool
     package var downlink: DownlinkPosition
     package var unavailability: Unavailability?

@@ -8,7 +8,7 @@ package enum TerritoryInput: Sendable {
     /// The first input after a start: the random salt for the nonces of this run, and the program's version.
     case started(nonceSalt: UInt64, software: String)
     case submit(Ticket, [Draft])
-    /// An access entry for the journal. The caller is answered after the entry is durable.
+    /// An audit entry for the audit log. The caller is answered after the entry is durable.
     case access(Ticket, AccessEntry)
     /// A connection to the centre is open, and the centre's certificate is valid.
     case linkUp(Session)
@@ -23,9 +23,9 @@ package enum TerritoryInput: Sendable {
     case received(Session, UplinkMessage)
     /// Part of a message has arrived.
     case partialMessage(Session)
-    /// Limit for data on this line. The centre sends it before the welcome.
+    /// Bandwidth cap for this connection. The centre sends it before the welcome.
     case capped(Session, LineCap)
-    /// Entries of the own log from `first` on, as requested or as many as exist. Answers `readLog`.
+    /// Entries of this node's log from `first` on, as requested or as many as exist. Answers `readLog`.
     case logRead(Session, first: EntryIndex, entries: [[UInt8]])
     /// The chained digest after the requested entry. Answers `readDigest`.
     case digestRead(Session, Frontier)
@@ -34,7 +34,7 @@ package enum TerritoryInput: Sendable {
     /// Entries of the copy of another node's log. Answers `CopyRead.entries`.
     case copyRead(Session, first: LogAddress, entries: [[UInt8]])
     /// A receipt that arrived as a file: the centre's frontier and downlink items. The caller has compared the digest
-    /// of the frontier with the own log. `EffectAfterCommit.carried` answers.
+    /// of the frontier with this node's log. `EffectAfterCommit.carried` answers.
     case carried(Ticket, Frontier, Downlink)
     /// Message of the centre in a receipt, other than downlink items. `EffectAfterCommit.carried` answers.
     case carriedMessage(Ticket, UplinkMessage)
@@ -42,9 +42,9 @@ package enum TerritoryInput: Sendable {
     case space(Bool)
     /// The stored seed of a new author's key tree. Answers `drawSeed`.
     case seed(Secret)
-    /// Entries that were set aside, now sealed for the places from `first` on. Answers `moveAside`.
+    /// Quarantined entries, re-encrypted for the log indices from `first` on. Answers `moveAside`.
     case moved(first: EntryIndex, [MovedEntry])
-    /// Time of the centre's clock, from a node of the centre to which no line can be opened.
+    /// Time of the centre's clock, from a node of the centre to which no connection can be opened.
     case clockHeard(wallMilliseconds: UInt64)
     /// The operator confirms this machine's clock against all other clocks.
     case clockTrusted
@@ -87,7 +87,7 @@ package struct TerritoryTurn: Sendable {
     package var appended: [AppendedEntry] = []
     /// Changes to the shard other than own entries, in order.
     package var taken: [ShardChange] = []
-    /// New addresses of entries that were set aside. `appended` holds the entries.
+    /// New addresses of quarantined entries. `appended` holds the entries.
     package var moved: [MovedRow] = []
     /// Progress of the former logs, if it has changed.
     package var formers: [FormerProgress] = []
@@ -113,10 +113,10 @@ package struct TerritoryTurn: Sendable {
 extension TerritoryTurn {
     /// Effect that must wait until the turn is committed. The order matters.
     package enum EffectAfterCommit: Sendable {
-        /// Outcomes of the ticket's drafts, one for each. An access entry that cannot be stored has the single outcome
+        /// Outcomes of the ticket's drafts, one for each. An audit entry that cannot be stored has the single outcome
         /// `unavailable`.
         case answer(Ticket, [SubmitOutcome])
-        /// The access entry of this ticket is durable.
+        /// The audit entry of this ticket is durable.
         case recorded(Ticket, at: LogAddress)
         case carried(Ticket, ReceiptOutcome)
         case send(Session, UplinkMessage)
@@ -131,7 +131,7 @@ extension TerritoryTurn {
         case close(Session, reason: String)
         /// The node has a new seat. Store the new author's key tree, then the new identity. Then restart the process.
         case reseated(Reseated)
-        /// Restart the process on the stored files. It rebuilds the index and can open earlier blocks.
+        /// Restart the process on the stored files. It rebuilds the index and can decrypt earlier blocks.
         case restartProcess
         /// The check after the start has ended: the node assigns numbers, or refuses to.
         case startDecided
@@ -164,7 +164,7 @@ extension TerritoryTurn {
         /// Draw and store the seed of a new author's key tree, or find the seed that was drawn for this log before.
         /// `seed` returns it.
         case drawSeed
-        /// Open the next entries that were set aside. Rewrite and seal them for the places after the log's end as of
+        /// Decrypt the next quarantined entries. Rewrite and re-encrypt them for the indices after the log's end as of
         /// this turn. `moved` must return them before any other input.
         case moveAside
     }
@@ -182,14 +182,14 @@ package enum ShardChange: Sendable {
     case decision(at: LogAddress, bytes: [UInt8], Decision)
     /// The numbers of a record that was transferred to this territory.
     case held(TransferredRecord)
-    /// A new key of the centre to which bundles are sealed. It is stored in the keyring.
+    /// A new key of the centre to which bundles are encrypted. It is stored in the keyring.
     case bundleEpoch(BundleEpoch)
     /// A message from the centre for the operator.
     case notice(code: String, text: String)
     /// Replaces the stored checkpoint of the centre.
     case checkpoint([UInt8])
     /// The centre has lost its own entries after this one. The territory discards everything that it derived from them.
-    /// From level 4 on, it sets the documents among them aside, and so brings them back.
+    /// From level 4 on, it quarantines the documents among them, so that they return to the centre.
     case givenUp(after: LogAddress)
     /// An entry of a former log, received back from the centre, or of the copy of another node's log.
     case former(AppendedEntry, seat: UInt32)
@@ -234,12 +234,12 @@ package struct TerritoryState: Hashable, Sendable {
     package var counters: [SerialCounter]
     /// Last downlink position that is stored.
     package var downlink: DownlinkPosition
-    /// Latest pass from the centre; empty before the first one.
+    /// Latest session token from the centre; empty before the first one.
     package var pass: [UInt8]
     /// Last entry that the centre has confirmed, and the chained digest there.
     package var frontier: EntryIndex
     package var frontierDigest: Digest
-    /// Reason that the centre gave when it refused this log for good; nil without such a refusal.
+    /// Reason that the centre gave when it refused this log permanently; nil without such a refusal.
     package var fence: String?
     /// True if the centre refused this directory as a second copy. Only an operator can end that.
     package var isCloned = false
@@ -249,16 +249,16 @@ package struct TerritoryState: Hashable, Sendable {
     package var hasAllFormerLogs: Bool { formers.allSatisfy { $0.kind != .continued || $0.isWhole } }
     /// True after a new seat, until the node has received the downlink as of its welcome.
     package var awaitsDownlink = false
-    /// True if the next start must rebuild the index. Only then the node opens the entries that came back.
+    /// True if the next start must rebuild the index. Only then does the node decrypt the downloaded entries.
     package var mustRebuildIndex = false
-    /// Number of entries that were set aside and not moved yet.
+    /// Number of quarantined entries that are not moved yet.
     package var aside: UInt64 = 0
     /// True if the node had decisions at its start that the centre may lack. It reports them after each welcome.
     package var hasLostDecisions = false
     /// Checkpoint of the newest downlink items. Each hello returns it, so that a centre notices if it has lost them.
     package var checkpoint: [UInt8] = []
-    /// True if entries from before a restore may still enter this log, with their old stamps. Until the restart after
-    /// the downlink, nobody knows how many they are. So any value of `aside` counts as some.
+    /// True if entries from before a restore may still enter this log, with their old timestamps. Until the restart
+    /// after the downlink, their number is unknown, so this is true even if `aside` is 0.
     package var isRestoring: Bool { aside > 0 || awaitsDownlink || mustRebuildIndex }
 
     package init(genesis digest: Digest) {

@@ -1,7 +1,10 @@
 package import Records
 import Vault
 
-/// Working state of one turn.
+/// Scratch state of one call to `Territory.step`, which is one event-loop iteration.
+///
+/// It collects the writes and effects in `turn`. The store's rows are read before the call, so lookups overlay them
+/// with the changes made since.
 struct TurnWork {
     var turn = TerritoryTurn()
     let moment: Moment
@@ -12,9 +15,9 @@ struct TurnWork {
     /// Address of the first entry in `local`.
     var localFirst: LogAddress?
     var digests: [LogAddress: Digest] { rows.digests }
-    /// Documents that this turn has written, so that it recognises their repeats and corrections.
+    /// Documents written in this turn. They override `rows`, so that a retry or correction in the same turn finds them.
     var written: [RecordID: KnownDocument] = [:]
-    /// Last common entry of each former log whose later entries this turn sets aside.
+    /// For each former log that this turn truncates, the last entry shared with the centre. Later ones are quarantined.
     var asideAfter: [AuthorNumber: EntryIndex] = [:]
     /// Documents that this turn has copied from another node's log. Their content is known only after the commit.
     var copied: Set<RecordID> = []
@@ -32,7 +35,7 @@ struct TurnWork {
         written[identity] ?? rows.documents[identity]
     }
 
-    /// Returns the indexed document, or nil if its address no longer holds that entry.
+    /// Like `known`, but returns nil if the document's entry was quarantined, so that its indexed address is stale.
     func current(_ identity: RecordID) -> KnownDocument? {
         guard let known = known(identity) else { return nil }
         guard written[identity] == nil else { return known }
@@ -42,13 +45,13 @@ struct TurnWork {
 }
 
 extension AppendedEntry.Indexed {
-    /// Decides whether a document that was not registered in this turn opens a record or joins one. Returns nil if the
-    /// document joins a record that the index does not know.
+    /// Builds the index row for a document that was received or moved, rather than registered in this turn. The
+    /// document either opens a record or joins one. Returns nil if it joins a record that the index lacks.
     ///
     /// - Parameters:
-    ///   - before: indexed document of the record.
-    ///   - isRepeat: true if `before` is the same document, registered here as well. An opening then joins that record,
-    ///     and a repeat still gets the number from here.
+    ///   - before: the index row of the document's record, if there is one.
+    ///   - isRepeat: true if `before` is a local registration of the same document. An opening document then keeps that
+    ///     row, so a retry still returns the local number.
     init?(
         _ document: DocumentEntry, identity: RecordID, at: LogAddress, content: Token? = nil,
         tokens: [Token] = [], joining before: KnownDocument?, isRepeat: Bool
@@ -73,8 +76,9 @@ extension DocumentEntry {
         return RecordID(high: name.high, low: name.low)
     }
 
-    /// Returns the key of this document in a territory's index. An amendment gets a key of its own if a document of
-    /// another record has its id, so that it neither joins that record nor replaces its row.
+    /// Returns this document's key in a territory's index, normally its id. If a document of another record has the
+    /// same id, a correction or cancellation gets a derived key. It then neither joins that record nor overwrites its
+    /// row.
     ///
     /// - Parameter known: the indexed document with this id.
     package func indexKey(beside known: KnownDocument?) -> RecordID {
