@@ -159,7 +159,7 @@ struct AccountsAnewTests {
         for payload in history.shuffled(&dice) { try fixture.apply([payload]) }
         for (sql, words) in [
             ("UPDATE account SET state = 'WANTED2' WHERE rowid_is", "the table says WANTED2"),
-            ("UPDATE account_event SET state = 'OTHER' WHERE rowid_is", "its events for account"),
+            ("UPDATE account_event SET state = 'OTHER' WHERE rowid_is", "its events for register"),
             ("DELETE FROM account WHERE rowid_is", "the table says no such entry"),
         ] {
             let table = sql.contains("account_event") ? "account_event" : "account"

@@ -162,7 +162,7 @@ import esep
         #expect(!CatalogueEditions.table([edition]).contains("keeps"))
         edition.changed = ["rules.json V208", "account_types.json 8 AD-1"]
         #expect(try EditionAnswer(json: edition.json) == edition)
-        #expect(CatalogueEditions.table([edition]).contains("keeps what the nation changed in the text of an earlier"))
+        #expect(CatalogueEditions.table([edition]).contains("keeps this cluster's changes to the text of an earlier"))
         #expect(CatalogueEditions.table([edition]).contains("rules.json V208, account_types.json 8 AD-1."))
     }
 

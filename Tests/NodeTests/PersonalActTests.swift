@@ -70,7 +70,7 @@ struct PersonalActTests {
             let refusal = #expect(throws: NodeError.self) {
                 try data.checks.requireDestructible(try data.scope.matter(number, field: "matter"))
             }
-            #expect("\(try #require(refusal))".contains("bars the destruction"))
+            #expect("\(try #require(refusal))".contains("prevents the destruction"))
         }
         try await office.close()
     }

@@ -60,7 +60,7 @@ extension ProcessTests {
             try untilTrue("the leader says what it lacks: \(centre.log.suffix(1_000))") {
                 try trouble()?.contains("MiB are free") == true
             }
-            #expect(centre.log.contains("a copy of the store needs"))
+            #expect(centre.log.contains("a Raft snapshot needs"))
             // This time is long enough for another attempt to make a copy.
             let end = ContinuousClock.now + CopyOffers.pause + .seconds(2)
             let territory = try #require(cluster.territories["KZ-75"])

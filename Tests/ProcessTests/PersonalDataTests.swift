@@ -118,7 +118,7 @@ extension ProcessTests {
             let find = ["person", "find", "--iin", office.iin, "--basis", "case 1", "--purpose", "test", "--json"]
             #expect(before.contains(office.iin))
             let unknown = try leader.run(["personal", "unblock", "7"] + Self.act)
-            #expect(unknown.status == 1 && unknown.errors.contains("no matter 7"), "\(unknown)")
+            #expect(unknown.status == 1 && unknown.errors.contains("case 7 does not exist"), "\(unknown)")
             let mistyped = try leader.run(
                 ["personal", "plan", "--iin", "850707100018", "--basis", "claim 12", "--purpose", "test"])
             #expect(mistyped.status == 1 && mistyped.errors.contains("cannot be an IIN"), "\(mistyped)")

@@ -58,7 +58,7 @@ extension ProcessTests {
             try untilTrue("it answers: \(seat.log.suffix(2_000))") { try seat.run(["node", "status"]).status == 0 }
             let taken = try seat.register(try cluster.generate("KZ-75", count: 5, seed: 71))
             #expect(taken["accepted"].integer == 5, "\(taken)")
-            #expect(seat.log.contains("numbers are given without the centre's word"), "\(seat.log.suffix(2_000))")
+            #expect(seat.log.contains("issuing provisional numbers offline"), "\(seat.log.suffix(2_000))")
             kill(centre, SIGCONT)
             try seat.waitForEmptyBacklog()
         }

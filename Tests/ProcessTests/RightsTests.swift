@@ -112,7 +112,7 @@ extension ProcessTests {
                 ["account", "show", "--type", "1", entry] + Self.reasons,
             ] {
                 let answer = try centre.done(question, input: number).output
-                #expect(answer.contains("blocked by act 12-p"), "\(answer)")
+                #expect(answer.contains("blocked by order 12-p"), "\(answer)")
                 for hidden in [Self.own, "Әбдірахманов", "SUSP"] { #expect(!answer.contains(hidden), "\(answer)") }
             }
             #expect(try shown(claim).contains("Тәуелсіздік к-сі"), "the address for the answer")

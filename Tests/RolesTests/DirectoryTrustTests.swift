@@ -56,7 +56,7 @@ import Wire
         #expect(!isSettled(bench.run(.tick)))
         bench.moment.steadyMilliseconds += 1_000
         let turn = bench.run(.tick)
-        #expect(isSettled(turn) && turn.remarks.contains { $0.contains("without the centre's word") })
+        #expect(isSettled(turn) && turn.remarks.contains { $0.contains("provisional numbers offline") })
         #expect(bench.role.unavailability == nil)
     }
 

@@ -22,7 +22,7 @@ struct IndexingTests {
         let turn = bench.run(.access(Ticket(2), .sample))
         #expect(turn.effectsAfterCommit.contains { if case .recorded(Ticket(2), _) = $0 { true } else { false } })
         bench.moment.steadyMilliseconds += 3_600_000
-        #expect(!bench.run(.tick).remarks.contains { $0.contains("without the centre's word") })
+        #expect(!bench.run(.tick).remarks.contains { $0.contains("provisional numbers offline") })
         _ = bench.run(.indexed)
         #expect(bench.submit(TerritoryBench.draft("a")) == [.unavailable(.starting)], "the centre is asked first")
         _ = bench.connect(Session(1))

@@ -15,7 +15,7 @@ package struct RecordJoinRequest: PlainRequest, DescribedValue {
 
     package func check() throws(ContractError) {
         guard !basis.allSatisfy(\.isWhitespace) else {
-            throw ContractError(field: "basis", "The basis of the decision is expected, for the journal.")
+            throw ContractError(field: "basis", "The basis of the decision is expected, for the audit log.")
         }
     }
 }

@@ -20,7 +20,7 @@ package struct PersonDecisionRequest: PlainRequest, DescribedValue {
             throw ContractError(field: "decision", "link or unlink is expected.")
         }
         guard !basis.allSatisfy(\.isWhitespace) else {
-            throw ContractError(field: "basis", "The basis of the decision is expected, for the journal.")
+            throw ContractError(field: "basis", "The basis of the decision is expected, for the audit log.")
         }
     }
 }
@@ -48,7 +48,7 @@ package struct PersonSortRequest: PlainRequest, DescribedValue {
                 field: "persons", "2 to \(Limits.sortedSubjects) subjects are expected, each in one person.")
         }
         guard !basis.allSatisfy(\.isWhitespace) else {
-            throw ContractError(field: "basis", "The basis of the decision is expected, for the journal.")
+            throw ContractError(field: "basis", "The basis of the decision is expected, for the audit log.")
         }
     }
 }
@@ -81,7 +81,7 @@ package struct CardPartRequest: PlainRequest, DescribedValue {
             throw ContractError(field: "subject", "The person whom the cards name is expected.")
         }
         guard !basis.allSatisfy(\.isWhitespace) else {
-            throw ContractError(field: "basis", "The basis of the decision is expected, for the journal.")
+            throw ContractError(field: "basis", "The basis of the decision is expected, for the audit log.")
         }
     }
 }
@@ -238,7 +238,7 @@ package struct CandidateReviewRequest: PlainRequest, DescribedValue {
             throw ContractError(field: "verdict", "reviewed or rejected is expected.")
         }
         guard !basis.allSatisfy(\.isWhitespace) else {
-            throw ContractError(field: "basis", "The basis of the decision is expected, for the journal.")
+            throw ContractError(field: "basis", "The basis of the decision is expected, for the audit log.")
         }
     }
 }

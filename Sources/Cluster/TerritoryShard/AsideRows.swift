@@ -179,7 +179,7 @@ package struct AsideEntries {
                 if try find.next() {
                     defer { find.reset() }
                     guard let digest = Digest(find.bytes(0)), let entry = try? EntryCodec.decode(find.bytes(1)) else {
-                        throw StorageError.damaged(file: connection.file, what: "an entry that was set aside")
+                        throw StorageError.damaged(file: connection.file, what: "an entry that was quarantined")
                     }
                     return RootEntry(entry, at: place, digest: digest, bytes: find.bytes(1))
                 }
@@ -293,7 +293,7 @@ enum AsideRows {
 
     static func read(_ select: Statement, _ connection: Connection) throws -> AsideEntry {
         guard let digest = Digest(select.bytes(3)) else {
-            throw StorageError.damaged(file: connection.file, what: "the digest of an entry that was set aside")
+            throw StorageError.damaged(file: connection.file, what: "the digest of an entry that was quarantined")
         }
         var entry = AsideEntry(
             at: LogAddress(packed: select.integer(2)), digest: digest, salt: UInt64(bitPattern: select.integer(4)),

@@ -112,7 +112,7 @@ package enum EpochSlot {
                 nonce: AES.GCM.Nonce(data: nonce), authenticating: bytes)
             return bytes + nonce + Sealing.joined(box)
         } catch {
-            preconditionFailure("sealing the epoch slot failed: \(error)")
+            preconditionFailure("encrypting the epoch slot failed: \(error)")
         }
     }
 
@@ -132,7 +132,7 @@ package enum EpochSlot {
         } catch {
             throw .wrongSecret
         }
-        preconditionFailure("32 sealed bytes opened to another number of them")
+        preconditionFailure("32 encrypted bytes were decrypted to a different length")
     }
 
     private static func derive(_ secret: [UInt8], salt: [UInt8], cost: Cost) throws -> SymmetricKey {

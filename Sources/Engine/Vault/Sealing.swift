@@ -76,7 +76,7 @@ package enum Sealing {
             }
         } catch {
             // Both ciphers accept any input below 64 GiB with a key of 32 bytes and a nonce of 12.
-            preconditionFailure("sealing \(plain.count) bytes failed: \(error)")
+            preconditionFailure("encrypting \(plain.count) bytes failed: \(error)")
         }
     }
 

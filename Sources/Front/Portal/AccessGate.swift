@@ -108,8 +108,8 @@ extension ProblemAnswer {
 
     fileprivate static func lacksReason(_ name: String) -> ProblemAnswer {
         NodeError(
-            .forbidden, "This request needs a \(name) for the journal. Nothing was done.",
-            remedy: "Add --basis and --purpose. The journal stores them.", field: name
+            .forbidden, "This request needs a \(name) for the audit log. Nothing was done.",
+            remedy: "Add --basis and --purpose. The audit log stores them.", field: name
         ).problem
     }
 

@@ -93,7 +93,7 @@ package struct Answering: Sendable {
         if call.operation == .feedFacts, try await asked(node.quickStatus).level == 4 { return }
         throw NodeError(
             .forbidden, "A query for personal data needs a basis and a purpose. Nothing was shown.",
-            remedy: "Add --basis and --purpose. The journal stores them.", field: missing
+            remedy: "Add --basis and --purpose. The audit log stores them.", field: missing
         ).problem
     }
 

@@ -135,7 +135,7 @@ private func entry(of subject: SubjectNumber?, events: [AccountEvent], type: Acc
     if events.count == 1, let entry = AccountEntry(of: subject, restingOn: events[0], type) { return entry }
     let openings = events.filter { $0.effect == .open }
     let first = openings.min { ($0.basis.year, $0.basis.serial, $0.part) < ($1.basis.year, $1.basis.serial, $1.part) }
-    guard let first else { preconditionFailure("an account entry without an opening in \(events)") }
+    guard let first else { preconditionFailure("a register entry without an opening in \(events)") }
     let validOpenings = openings.filter { !$0.isCancelled }
     let openedBy = validOpenings.isEmpty ? openings : validOpenings
     let walk = AccountWalk(through: events, type: type)

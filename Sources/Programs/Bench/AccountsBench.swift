@@ -29,10 +29,10 @@ struct AccountsBench {
         }
         process.waitUntilExit()
         let output = try String(contentsOf: report, encoding: .utf8)
-        guard process.terminationStatus == 0, output.contains(/[1-9][0-9]* account entries/) else {
+        guard process.terminationStatus == 0, output.contains(/[1-9][0-9]* register entries/) else {
             Console.complain(output)
             throw Failure(
-                "The derived accounts differ from the stored ones, or could not be derived.",
+                "The derived registers differ from the stored ones, or could not be derived.",
                 remedy: "Read the messages above.")
         }
         let seconds = (ContinuousClock.now - begun) / .seconds(1)

@@ -98,7 +98,7 @@ enum MachineLimits {
             sealedBytes += sealed.count
         }
         let sealSeconds = seconds(since: begun)
-        precondition(sealedBytes > packed.count, "sealing wrote \(sealedBytes) bytes for \(packed.count) blocks")
+        precondition(sealedBytes > packed.count, "encrypting wrote \(sealedBytes) bytes for \(packed.count) blocks")
         return Sealing(
             documents: documents.count, bytes: documents.reduce(0) { $0 + $1.count },
             packedBytes: packed.reduce(0) { $0 + $1.count }, packSeconds: packSeconds, sealSeconds: sealSeconds)

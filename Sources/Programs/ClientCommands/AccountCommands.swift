@@ -96,7 +96,7 @@ struct AccountList: NodeCommand {
     }
 
     static let nothingChanged = """
-        No entry has changed, or the centre still derives the accounts by the new rules. `esep cluster status` shows \
+        No entry has changed, or the centre still derives the registers by the new rules. `esep cluster status` shows \
         how far it is.
         """
 
@@ -105,11 +105,11 @@ struct AccountList: NodeCommand {
         let types = names.catalogue.allAccountTypes
         if let type, names.accountType(type) == nil {
             throw Failure(
-                "There is no account \(type).", remedy: "Use one of \(list(types.map(\.code))).", exit: 64)
+                "Register \(type) does not exist.", remedy: "Use one of \(list(types.map(\.code))).", exit: 64)
         }
         let states = names.states(of: type)
         if let state, !states.contains(state) {
-            let place = type.map { " of account \($0)" } ?? ""
+            let place = type.map { " of register \($0)" } ?? ""
             throw Failure("There is no state \(state)\(place).", remedy: "Use one of \(list(states)).", exit: 64)
         }
     }
@@ -146,7 +146,7 @@ struct AccountList: NodeCommand {
                     account.state.isEmpty ? "–" : names.state(of: account), subject)
             }
             rest = rest.drop { $0.type == type }
-            parts.append("Account \(type): \(names.account(type))\n\(table.text)")
+            parts.append("Register \(type): \(names.account(type))\n\(table.text)")
         }
         return parts.joined(separator: "\n\n")
     }
@@ -167,7 +167,7 @@ struct AccountShow: NodeCommand {
             type != nil
                 || number.split(separator: "/", omittingEmptySubsequences: false).count == 3 && !number.hasPrefix("/")
         else {
-            throw ValidationError("The number begins with the account type, such as 3/2026/00000052.")
+            throw ValidationError("The number begins with the register type, such as 3/2026/00000052.")
         }
     }
 
@@ -196,7 +196,7 @@ struct AccountShow: NodeCommand {
             account.tiedTo.map { WantedWords.tied(to: $0, in: names.language) },
         ]
         let heads = [
-            "account \(account.type): \(names.shortAccount(account.type))",
+            "register \(account.type): \(names.shortAccount(account.type))",
             "entry \(account.number): \(names.state(of: account))",
             WantedWords.subject(of: account, in: names.language),
         ]
@@ -225,7 +225,7 @@ struct AccountCount: NodeCommand {
                 .countAccounts, query: [("derivation", json ? nil : "true")])
             guard !json else { return Console.say(answer.json) }
             let names = try await Names(words, connection)
-            var table = names.language.table(.text("account"), .number("open"), .text("name"))
+            var table = names.language.table(.text("register type"), .number("open"), .text("name"))
             for count in answer.counts {
                 table.add(count.type, DisplayText.grouped(count.count), names.shortAccount(count.type))
             }

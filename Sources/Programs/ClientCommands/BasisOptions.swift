@@ -17,6 +17,6 @@ package struct BasisOptions: ParsableArguments {
         let missing = [("--basis", basis), ("--purpose", purpose)].filter { $0.1 == nil }.map(\.0)
         guard !missing.isEmpty else { return }
         Console.complain(
-            "the journal has no reason for this query: next time add \(missing.joined(separator: " and "))")
+            "the audit log has no basis for this query: next time add \(missing.joined(separator: " and "))")
     }
 }

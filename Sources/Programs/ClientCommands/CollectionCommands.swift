@@ -95,7 +95,7 @@ struct CollectionTake: Command {
         } catch {
             let lost = answer.copies.flatMap(\.recipients).map { "--again \($0)" }.joined(separator: " ")
             throw Failure(
-                "The journal says that \(book.name) has left, but it could not be written to \(folder).",
+                "The audit log says that \(book.name) was exported, but it could not be written to \(folder).",
                 remedy: "Make room, then repeat the command with \(lost)")
         }
         Console.say(CollectionList.table(answer.copies))

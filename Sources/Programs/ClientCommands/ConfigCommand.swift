@@ -154,7 +154,7 @@ enum ConfigText {
     static func text(_ config: ConfigAnswer) -> String {
         """
         unregistered senders: \(config.takesUnregisteredSenders ? "taken and marked" : "refused")
-        looks without a basis: \(config.answersLooksWithoutBasis ? "answered" : "refused")
+        audited reads without a basis: \(config.answersLooksWithoutBasis ? "answered" : "refused")
         officers: \(config.requiresOfficers ? "required" : "optional")
         approval of loads: \(config.requiresLoadApproval ? "required" : "optional")
         prefix of ambiguous articles: \(config.requiresArticlePrefix ? "required" : "optional")

@@ -33,14 +33,14 @@ struct CatalogueEditions: NodeCommand {
     }
 
     static func table(_ editions: [EditionAnswer]) -> String {
-        var table = Table(.text("from"), .number("kinds"), .number("rules"), .text("act"), .text("of"))
+        var table = Table(.text("from"), .number("kinds"), .number("rules"), .text("order"), .text("of"))
         for edition in editions {
             table.add(
                 edition.from, "\(edition.kinds)", "\(edition.rules)", edition.act ?? "the program's", edition.date ?? ""
             )
         }
         let changed = editions.filter { !$0.changed.isEmpty }.map { edition in
-            "\nThe edition of \(edition.from) keeps what the nation changed in the text of an earlier release: "
+            "\nThe edition of \(edition.from) keeps this cluster's changes to the text of an earlier release: "
                 + edition.changed.joined(separator: ", ") + ". All other texts are those of the present release."
         }
         return table.text + changed.joined()

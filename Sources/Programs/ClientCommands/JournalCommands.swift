@@ -116,8 +116,8 @@ package struct JournalEvidence: Command {
             return [
                 "SETTINGS", ConfigText.text(settings), "OFFICERS", OfficerText.table(officers, on: today),
                 "POLICIES", RecordList.table(cards.records, .en),
-                "JOURNAL", JournalShow.table(lines),
-                lines.count < most ? "" : "The journal has further entries: name fewer days.",
+                "AUDIT LOG", JournalShow.table(lines),
+                lines.count < most ? "" : "The audit log has more entries: name fewer days.",
             ]
         }
         Console.say(parts.joined(separator: "\n\n"))

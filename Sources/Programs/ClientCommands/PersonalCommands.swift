@@ -90,7 +90,7 @@ struct PersonalPlan: NodeCommand {
         let answer = try await connection.withClient { [request] in try await read(request, $0) }
         guard !json else { return Console.say(answer.json) }
         guard !clearTexts else {
-            return Console.say(PlanText.clearTexts(answer) ?? "No record holds free text in clear.")
+            return Console.say(PlanText.clearTexts(answer) ?? "No record holds unencrypted free text.")
         }
         if !answer.blocks.isEmpty {
             Console.say("Only a dpo sees the records of a blocked person: \(RestrictionText.text(answer.blocks))")
@@ -235,7 +235,9 @@ struct PersonalDestroy: Command {
     @OptionGroup var options: PersonalActOptions
 
     mutating func validate() throws {
-        guard (matter != nil) != expired else { throw ValidationError("Give the number of a matter, or --expired.") }
+        guard (matter != nil) != expired else {
+            throw ValidationError("Give the number of a restriction case, or --expired.")
+        }
     }
 
     func execute() async throws {
@@ -295,8 +297,8 @@ struct PersonalStatus: NodeCommand {
     private static func text(_ matters: [PersonalMatterAnswer]) -> String {
         guard !matters.isEmpty else { return "No personal data were blocked, destroyed or held." }
         var table = Table(
-            .number("matter"), .text("state"), .text("since"), .text("decide until"), .text("act"), .text("ground"),
-            .number("records"))
+            .number("restriction case"), .text("state"), .text("since"), .text("decide until"), .text("order"),
+            .text("ground"), .number("records"))
         for one in matters {
             table.add(
                 String(one.matter), PersonalText.state(one), one.date, one.due ?? "", one.act, one.ground,
@@ -309,12 +311,12 @@ struct PersonalStatus: NodeCommand {
 enum PersonalText {
     static func state(_ answer: PersonalMatterAnswer) -> String {
         guard answer.state == "destroyed" else {
-            let later = answer.follows.map { ", later cards of matter \($0)" } ?? ""
+            let later = answer.follows.map { ", later cards of restriction case \($0)" } ?? ""
             let until = answer.state == "released" ? nil : answer.until
             return answer.state + (until.map { " until \($0)" } ?? "") + later
         }
         let unknown = answer.areNewCardsUnknown ? ", new cards not recognised" : ""
-        let remarks = unknown + (answer.areLooksLeft ? ", earlier looks can still name the person" : "")
+        let remarks = unknown + (answer.areLooksLeft ? ", earlier audited reads can still name the person" : "")
         if answer.isDestroyedEverywhere {
             let nodes = answer.oldKeyBackups.map(\.node).joined(separator: ", ")
             return "destroyed everywhere" + (nodes.isEmpty ? "" : " but in backups of the keys of \(nodes)") + remarks
@@ -329,10 +331,10 @@ enum PersonalText {
     }
 
     static func text(_ answer: PersonalMatterAnswer) -> String {
-        var head = Table(.text("matter"), .text(String(answer.matter)))
+        var head = Table(.text("restriction case"), .text(String(answer.matter)))
         head.add("state", state(answer))
         if let due = answer.due { head.add("decide until", due) }
-        head.add("act", "\(answer.act), \(answer.date)")
+        head.add("order", "\(answer.act), \(answer.date)")
         head.add("ground", answer.ground)
         let leftOut = "\(answer.recordsLeftOut); only a dpo sees the numbers of blocked records"
         let records = answer.recordsLeftOut > 0 ? leftOut : answer.records.joined(separator: " ")
@@ -343,17 +345,18 @@ enum PersonalText {
             head.add("backup of keys", "\(backup.node), \(backup.madeAt ?? "time unknown"): it opens the data")
         }
         if let persons = answer.persons, persons > 0 { head.add("persons", String(persons)) }
-        for (name, lines) in [("kinds", answer.kinds ?? []), ("accounts", answer.accounts ?? [])] where !lines.isEmpty {
+        for (name, lines) in [("kinds", answer.kinds ?? []), ("registers", answer.accounts ?? [])]
+        where !lines.isEmpty {
             head.add(name, lines.joined(separator: ", "))
         }
         if !answer.later.isEmpty {
-            head.add("later cards", "matter " + answer.later.map(String.init).joined(separator: ", "))
+            head.add("later cards", "restriction case " + answer.later.map(String.init).joined(separator: ", "))
         }
         let isBlock = answer.state == "blocked"
         let stays = """
 
-            After a destruction these account entries count on without a name. If one is unlawful, cancel its record \
-            first: `esep record cancel`.
+            After a destruction these register entries still count, without a name. If one is unlawful, cancel its \
+            record first: `esep record cancel`.
             """
         let facts = head.text + (isBlock && answer.accounts?.isEmpty == false ? stays : "")
         guard !answer.holders.isEmpty else { return facts }
@@ -372,7 +375,7 @@ enum PlanText {
     static func persons(_ persons: [PersonalPlanAnswer.Person], mustChoose: Bool) -> String {
         var table = Table(
             .number("subject"), .text("name"), .text("number"), .text("born"), .number("records"),
-            .text("open accounts"))
+            .text("open registers"))
         for one in persons {
             table.add(
                 one.subject, one.names.joined(separator: "; "), one.number ?? "", one.birth ?? "",
@@ -394,8 +397,8 @@ enum PlanText {
         let searches = persons.flatMap(\.searches)
         if !searches.isEmpty {
             lines.append(
-                "An open search: \(searches.joined(separator: ", ")). It stays visible under a block, and bars a "
-                    + "destruction. The body that searches gets the finding P010.")
+                "An active wanted notice: \(searches.joined(separator: ", ")). It stays visible under a block, and "
+                    + "prevents destruction. The searching office gets the finding P010.")
         }
         return lines.joined(separator: "\n")
     }
@@ -424,7 +427,7 @@ enum PlanText {
     static func clearTexts(_ plan: PersonalPlanAnswer) -> String? {
         let records = plan.records.filter { !$0.clearTexts.isEmpty }
         guard !records.isEmpty else { return nil }
-        var table = Table(.text("record"), .text("kind"), .text("territory"), .text("text in clear"))
+        var table = Table(.text("record"), .text("kind"), .text("territory"), .text("unencrypted text"))
         for one in records { table.add(one.number, one.kind, one.territory, one.clearTexts.joined(separator: ", ")) }
         return table.text
             + "\nThese texts are from before level 5. An act hides them in answers, but they stay in files and backups."
@@ -445,7 +448,7 @@ enum PlanText {
 enum RestrictionText {
     static func text(_ restrictions: [RestrictionAnswer]) -> String {
         let blocks = restrictions.filter { $0.matter > 0 }
-        let named = blocks.map { "\($0.state) by act \($0.act) of \($0.date), matter \($0.matter)" }
+        let named = blocks.map { "\($0.state) by order \($0.act) of \($0.date), restriction case \($0.matter)" }
         return (named + (blocks.count < restrictions.count ? ["destroyed"] : [])).joined(separator: "; ")
     }
 }

@@ -100,9 +100,9 @@ private enum PaperFile {
             atPath: absolute(path), contents: Data(sheet.text.utf8), attributes: [.posixPermissions: 0o600])
         guard isWritten else {
             throw Failure(
-                "\(path) cannot be written. The journal has an entry about the sheet, but nobody has the sheet.",
+                "\(path) cannot be written. The audit log has an entry about the sheet, but nobody has the sheet.",
                 remedy: "Give a file in a folder that you may write to, and repeat the command.")
         }
-        Console.say(words.language.sentence("\(path) has the sheet. Its SHA-256 is in the journal: \(sheet.digest)"))
+        Console.say(words.language.sentence("\(path) has the sheet. Its SHA-256 is in the audit log: \(sheet.digest)"))
     }
 }

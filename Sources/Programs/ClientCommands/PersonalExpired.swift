@@ -40,7 +40,7 @@ enum ExpiredText {
     }
 
     private static func state(of record: PersonalExpiredAnswer.Record) -> String {
-        let matter = record.matter.map { " by matter \($0)" } ?? ""
+        let matter = record.matter.map { " by restriction case \($0)" } ?? ""
         return switch record.state {
         case PersonalExpiredAnswer.Record.ready:
             record.together.isEmpty

@@ -101,7 +101,7 @@ struct ProductBuild: Command {
         guard !site.unnamedForms.isEmpty else { return }
         Console.complain(
             """
-            Letters refer to this site for these placed forms, so their filed counts were written: \
+            Letters refer to this site for these filed forms, so their counts as filed were written: \
             \(site.unnamedForms.joined(separator: ", ")). For their full pages and files, name them with --form.
             """)
     }

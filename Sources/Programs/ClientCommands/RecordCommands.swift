@@ -59,7 +59,7 @@ struct RecordShow: NodeCommand {
         }
         if record.personsLeftOut > 0 { head.add(language.word("other persons, not shown"), "\(record.personsLeftOut)") }
         if record.unreadDocuments != nil {
-            head.add(language.word("INCOMPLETE"), language.word("sealed data cannot be read: see esep node status"))
+            head.add(language.word("INCOMPLETE"), language.word("encrypted data cannot be read: see esep node status"))
         }
         var fields = language.table(.text("field"), .text("value"))
         for (path, value) in names.pairs(record.fields, of: record.kind) { fields.add(path, value) }

@@ -191,9 +191,9 @@ struct ReportRun: Command {
     private static func placedText(_ placed: [ReportRunAnswer.Placing]) -> String {
         placed.map { one in
             let note = one.note.isEmpty ? "" : ": \(one.note)"
-            let what = one.revision == 1 ? "placed" : "revision \(one.revision)"
+            let what = one.revision == 1 ? "filed" : "revision \(one.revision)"
             let position = one.position.map { "  count it again with --at \($0)\n" } ?? ""
-            return "\(what) by act \(one.act) of \(one.date)\(note)\n\(position)"
+            return "\(what) by order \(one.act) of \(one.date)\(note)\n\(position)"
         }.joined()
     }
 

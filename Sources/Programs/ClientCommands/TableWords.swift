@@ -29,7 +29,7 @@ extension Language {
 
     private static let words: [String: (kk: String, ru: String)] = [
         // Column titles.
-        "about": ("мәні", "о чём"), "account": ("есеп", "учёт"), "act": ("әрекет", "действие"),
+        "about": ("мәні", "о чём"), "register type": ("есеп", "учёт"), "act": ("әрекет", "действие"),
         "accounted on": ("есепке алынған күні", "день учёта"), "basis": ("негіздеме", "основание"),
         "body": ("орган", "орган"), "by": ("кім", "кем"), "case": ("іс", "дело"), "choice": ("таңдау", "выбор"),
         "code": ("код", "код"), "codes": ("кодтар", "кодов"), "list": ("тізім", "список"),
@@ -44,7 +44,7 @@ extension Language {
         "number": ("нөмірі", "номер"),
         "numbers before": ("бұрынғы нөмірлері", "прежние номера"),
         "INCOMPLETE": ("ТОЛЫҚ ЕМЕС", "НЕПОЛНО"),
-        "sealed data cannot be read: see esep node status": (
+        "encrypted data cannot be read: see esep node status": (
             "шифрланған деректер оқылмайды: esep node status қараңыз",
             "зашифрованные данные не читаются: см. esep node status"
         ),

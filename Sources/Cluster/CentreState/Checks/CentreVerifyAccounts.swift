@@ -308,7 +308,7 @@ final class AccountsCheck {
                     let own = events.filter { $0.scope == scope }
                     guard kept != own else { continue }
                     verification.differs(
-                        "document \(ConfirmedNumber(line.number).text): its events for account \(scope.type) "
+                        "document \(ConfirmedNumber(line.number).text): its events for register \(scope.type) "
                             + "differ from the table")
                     throw Found()
                 }

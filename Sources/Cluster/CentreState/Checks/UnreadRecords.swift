@@ -168,7 +168,7 @@ package struct UnreadRecords {
                 continue
             }
             let cause = store.opening.cause(of: block, in: nil, by: at.author, store.catalogue)
-            return census.unread.add("journal entry \(at.index) of author \(at.author.number)", cause)
+            return census.unread.add("audit log entry \(at.index) of author \(at.author.number)", cause)
         }
     }
 }

@@ -94,7 +94,7 @@ struct AccountRows {
     /// Returns the event in the current row of a statement. The first columns must be those of `selectEvents`.
     func event(_ row: Statement, in scope: AccountScope) throws -> AccountEvent {
         guard let effect = AccountEvent.Effect(rawValue: UInt8(truncatingIfNeeded: row.integer(1))) else {
-            throw StorageError.damaged(file: connection.file, what: "an event of account \(scope.type)")
+            throw StorageError.damaged(file: connection.file, what: "an event of register \(scope.type)")
         }
         let concerns: AccountEvent.Concerns =
             switch row.integer(3) {

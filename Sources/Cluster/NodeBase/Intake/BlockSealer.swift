@@ -79,7 +79,7 @@ package struct BlockSealer {
                 cipher: level.current.blockCipher)
             return SealedBlock(leaf: leaf, slot: slot, rawLength: UInt32(raw.count), sealed: sealed)
         } catch {
-            preconditionFailure("sealing block \(leaf) of author \(author.number) failed: \(error)")
+            preconditionFailure("encrypting block \(leaf) of author \(author.number) failed: \(error)")
         }
     }
 }

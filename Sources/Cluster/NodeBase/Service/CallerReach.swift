@@ -12,7 +12,7 @@ extension Caller {
     package func requireNation() throws(NodeError) {
         guard reach != .nation else { return }
         throw NodeError(
-            .forbidden, "This shows data of the whole nation, which your role does not include. Nothing was shown.",
+            .forbidden, "This shows nationwide data, which your role does not include. Nothing was shown.",
             remedy: "Ask an officer of the centre.", words: .onlyNation)
     }
 

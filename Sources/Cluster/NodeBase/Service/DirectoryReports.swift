@@ -30,8 +30,8 @@ package struct VerifyReport: Hashable, Sendable {
 
         /// Finding of a check that cannot begin yet, on a running node and on a stopped one.
         package static let deriving = """
-            After an upgrade the centre derives its accounts again, while it runs. Let the node run, and verify the \
-            accounts later
+            After an upgrade the centre derives its registers again, while it runs. Let the node run, and verify the \
+            registers later
             """
 
         package init(name: String, verdict: Verdict, finding: String) {

@@ -14,7 +14,7 @@ package enum JournalWords {
     ) throws(NodeError) {
         guard text.utf8.count > most else { return }
         throw NodeError(
-            .invalid, "\(what) has \(text.utf8.count) bytes. The journal stores at most \(most). Nothing was done.",
+            .invalid, "\(what) has \(text.utf8.count) bytes. The audit log stores at most \(most). Nothing was done.",
             remedy: "Shorten the text.", field: field, words: .tooLong)
     }
 
@@ -51,7 +51,7 @@ extension ActRequest {
         for (name, text) in [("act", number), ("basis", basis)] {
             guard !text.allSatisfy(\.isWhitespace) else {
                 throw NodeError(
-                    .invalid, "\(name) is empty. Nothing was done.", remedy: "Give --\(name): the journal needs it.",
+                    .invalid, "\(name) is empty. Nothing was done.", remedy: "Give --\(name): the audit log needs it.",
                     field: name)
             }
             try JournalWords.check(text, name == "act" ? "The act's number" : "The basis", field: name)

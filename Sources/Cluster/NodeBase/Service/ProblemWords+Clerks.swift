@@ -129,7 +129,7 @@ extension ProblemWords {
 
     static let onlyNation = ProblemWords(
         Labels(
-            en: "This shows data of the whole nation, which your role does not include. Nothing was shown.",
+            en: "This shows nationwide data, which your role does not include. Nothing was shown.",
             kk: "Мұнда бүкіл елдің деректері, рөліңіз оларды көруге мүмкіндік бермейді. Ештеңе көрсетілмеді.",
             ru: "Здесь данные всей страны, ваша роль их не включает. Ничего не показано."),
         remedy: Labels(

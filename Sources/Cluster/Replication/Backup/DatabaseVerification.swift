@@ -41,7 +41,7 @@ package struct DatabaseVerification {
         switch path {
         case directory.index: return "\(command) deletes this file, and the next start makes it again"
         case directory.store:
-            return "\(command) mends it if only indexes are damaged. Otherwise restore the node from a backup"
+            return "\(command) repairs it if only indexes are damaged. Otherwise restore the node from a backup"
         default: return "Restore the node from a backup"
         }
     }

@@ -40,7 +40,7 @@ package struct LastBackup: Codable, Hashable, Sendable {
         }
 
         var warning: String {
-            "SQLite finds damage in \(file): \(finding). No backup is made until it is mended, and none is deleted. "
+            "SQLite finds damage in \(file): \(finding). No backup is made until it is repaired, and none is deleted. "
                 + "Stop the node, then run `esep node verify`: it says what to do."
         }
     }

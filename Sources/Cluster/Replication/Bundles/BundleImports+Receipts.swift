@@ -26,7 +26,7 @@ extension BundleImports {
         guard let reply = try await desk.reply(to: author) else {
             throw NodeError(
                 .notFound, "No bundle of author \(author) of \(seat.territory) was imported at this node.",
-                remedy: "Import one first. It contains the key to which the receipt is sealed.", field: "territory")
+                remedy: "Import one first. It contains the key to which the receipt is encrypted.", field: "territory")
         }
         guard request.step.isEmpty else { return try await messages(request.step, to: seat, reply) }
         if request.after == nil {

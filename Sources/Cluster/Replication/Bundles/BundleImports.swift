@@ -352,7 +352,7 @@ package struct BundleImports {
             try await desk.keepReply(of: frame)
             throw NodeError(
                 .refused,
-                "The bundle is sealed to epoch \(frame.keyNumber), which was closed. Only bundles from epoch "
+                "The bundle is encrypted to epoch \(frame.keyNumber), which was closed. Only bundles from epoch "
                     + "\(openFrom) on can be opened.",
                 remedy: "Write a receipt, which contains the newer key: `esep bundle receipt --territory "
                     + "\(seat.territory) --to FILE`. Import it at the territory's node, then export again.",
@@ -371,8 +371,8 @@ package struct BundleImports {
             ? "Repeat `esep bundle rekey` until it shows epoch \(frame.keyNumber). Then write" : "Write"
         return NodeError(
             .refused,
-            "The bundle is sealed to a key of epoch \(frame.keyNumber) that this centre does not have. The centre was "
-                + "restored from a backup without this key. Nothing was imported.",
+            "The bundle is encrypted to a key of epoch \(frame.keyNumber) that this centre does not have. The centre "
+                + "was restored from a backup without this key. Nothing was imported.",
             remedy: "\(renewal) a receipt, which contains the newer key: `esep bundle receipt --territory "
                 + "\(seat.territory) --to FILE`. Import it at the territory's node, then export again. If the node "
                 + "still uses the old key, connect it to the centre once.",

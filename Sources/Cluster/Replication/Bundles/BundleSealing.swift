@@ -57,7 +57,7 @@ package enum BundleSealing {
                 packed, to: reader, drawn: SystemRandom.secret(), head: frame.envelopeHead)
             frame.signature = try signing(frame.signed)
         } catch {
-            throw NodeError(.inner, "A frame could not be sealed or signed: \(error).")
+            throw NodeError(.inner, "A frame could not be encrypted or signed: \(error).")
         }
         return frame
     }

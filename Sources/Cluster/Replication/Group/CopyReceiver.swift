@@ -89,11 +89,11 @@ package final class CopyReceiver: Sendable {
             guard hasSpace(for: Self.bytesToWrite(of: copy, held: held)) else { return }
             state.withLock { $0.begin(copy, from: replica, now: .now) }
             logger.notice(
-                "a copy of the leader's store is fetched",
+                "fetching a Raft snapshot from the leader",
                 metadata: ["index": "\(copy.head.mark.index)", "bytes": "\(copy.bytes)", "held": "\(held)"])
             if held >= copy.bytes { finish(copy, from: replica) } else { ask(copy, held, replica) }
         } catch {
-            logger.error("the copy of the leader's store cannot be stored: \(error)")
+            logger.error("the Raft snapshot cannot be stored: \(error)")
         }
     }
 
@@ -130,8 +130,8 @@ package final class CopyReceiver: Sendable {
         if isWarningDue {
             logger.error(
                 """
-                a copy of the leader's store needs \(needed >> 20) MiB here, but only \(free >> 20) MiB are free: free \
-                some space, then the transfer begins by itself
+                a Raft snapshot needs \(needed >> 20) MiB here, but only \(free >> 20) MiB are free: free some space, \
+                then the transfer begins by itself
                 """)
         }
         return false
@@ -171,7 +171,7 @@ package final class CopyReceiver: Sendable {
             // A file that cannot be read must not stay, because each new offer would read it again.
             guard (try? FileParts.digest(of: incoming).0) == copy.digest else {
                 logger.error(
-                    "the received copy of the leader's store has a wrong digest or cannot be read, and was deleted")
+                    "the received Raft snapshot has a wrong digest or cannot be read, and was deleted")
                 forget()
                 return
             }
@@ -181,7 +181,7 @@ package final class CopyReceiver: Sendable {
             guard rename(incoming, staging.path) == 0 else { throw CocoaError(.fileWriteUnknown) }
             keep(copy, from: replica)
         } catch {
-            fail("the copy of the leader's store cannot be stored", error)
+            fail("the Raft snapshot cannot be stored", error)
         }
     }
 

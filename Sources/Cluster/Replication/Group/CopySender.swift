@@ -83,7 +83,7 @@ package final class CopySender: Sendable {
     /// Carries out due tasks. Call this at intervals while this node leads.
     func tick(isCaughtUp: (ReplicaID) -> Bool, isRetired: (ReplicaID) -> Bool) {
         if offers.withLock({ $0.copy != nil }), !DiskSpace.isEnough(at: directory.root.path) {
-            return fail("the disk of \(peers.own.name) is nearly full, so the copy of the store was deleted")
+            return fail("the disk of \(peers.own.name) is nearly full, so the Raft snapshot was deleted")
         }
         carryOut(offers.withLock { $0.tick(now: .now, isCaughtUp: isCaughtUp, isRetired: isRetired) })
     }
@@ -130,15 +130,17 @@ package final class CopySender: Sendable {
                 }
                 return (applied, try FileParts.move(index, toEndOf: path, goesOn: checkSpace))
             }
-            guard let head = await head(applied) else { return fail("the log no longer reaches back to the copy") }
+            guard let head = await head(applied) else {
+                return fail("the log no longer reaches back to the Raft snapshot")
+            }
             let (digest, bytes) = try await inBackground { [path] in try FileParts.digest(of: path) }
             let copy = StoreCopy(head: head, bytes: bytes, indexBytes: indexBytes, digest: digest)
             logger.notice(
-                "a copy of the store is ready for a follower",
+                "a Raft snapshot is ready for a follower",
                 metadata: ["index": "\(applied)", "bytes": "\(bytes)", "took": "\(ContinuousClock.now - begun)"])
             carryOut(offers.withLock { $0.made(copy, now: .now) })
         } catch {
-            fail("no copy of the store can be made: \(error)")
+            fail("no Raft snapshot can be made: \(error)")
         }
     }
 
@@ -154,7 +156,8 @@ package final class CopySender: Sendable {
         give(.holdLog(false))
         if offers.withLock({ $0.failed(reason, now: .now) }) {
             let first = reason.hasSuffix(".") ? reason : reason + "."
-            logger.error("\(first) Followers that need a copy wait. This node continues to work and will try again.")
+            logger.error(
+                "\(first) Followers that need a snapshot wait. This node continues to work and will try again.")
         }
     }
 
@@ -168,7 +171,7 @@ package final class CopySender: Sendable {
         let needed =
             CopyOffers.bytesNeeded(store: bytes(directory.store), index: bytes(directory.index)) + DiskSpace.needed
         guard let free = DiskSpace.free(at: directory.root.path), free < needed else { return nil }
-        return "a copy of the store needs \(needed >> 20) MiB on the disk of \(peers.own.name), and \(free >> 20) MiB "
+        return "a Raft snapshot needs \(needed >> 20) MiB on the disk of \(peers.own.name), and \(free >> 20) MiB "
             + "are free"
     }
 
@@ -196,7 +199,7 @@ package final class CopySender: Sendable {
             let part = try file.read(upToCount: offers.withLock { $0.nextPartBytes(for: replica) }) ?? Data()
             peers.post(.copyPart(digest: digest, offset: offset, bytes: Array(part)), to: replica)
         } catch {
-            logger.error("a part of the copy cannot be read: \(error)")
+            logger.error("a part of the Raft snapshot cannot be read: \(error)")
             peers.post(.copyGone(digest: digest), to: replica)
         }
     }
@@ -209,7 +212,7 @@ package final class CopySender: Sendable {
         give(.holdLog(true, from: copy.head.mark.index))
         offers.withLock { $0.holds(copy, replica, now: .now) }
         logger.notice(
-            "a follower has a copy that another node made", metadata: ["index": "\(copy.head.mark.index)"])
+            "a follower has a Raft snapshot that another node made", metadata: ["index": "\(copy.head.mark.index)"])
         give(.snapshotReady(to: replica, copy.head))
     }
 

@@ -83,7 +83,7 @@ package struct GroupLevel {
     package func copyNeeded(by peer: ReplicaID) {
         if let known = peers.programLevel(of: peer), known < .newest {
             peers.refuse(
-                peer, "it needs a copy of the store, which its program cannot open: install \(Release.software) there")
+                peer, "it needs a Raft snapshot, which its program cannot open: install \(Release.software) there")
             return
         }
         sender.needed(by: peer)

@@ -78,14 +78,15 @@ package final class GroupMessages: Sendable {
         switch message.body {
         case .append(let append) where lacksKeys(before: append.previous.index):
             peers.refuse(
-                message.from, "keys of entries after \(append.previous.index) were destroyed; a copy is needed")
+                message.from,
+                "keys of entries after \(append.previous.index) were destroyed; a Raft snapshot is needed")
         // The leader sends these entries again, because they are not acknowledged. By then the keys have arrived.
         case .append(let append) where keys.lacksSecret(append.entries): askForKeys(message.from)
         case .askPreVote where outside.withholdsVotes, .preVote where outside.withholdsVotes,
             .askVote where outside.withholdsVotes, .vote where outside.withholdsVotes:
             break
         case .snapshot(let head) where head.mark.index > node.published.applied && !receiver.holds(head):
-            peers.refuse(message.from, "it refers to a copy of the store as of \(head.mark), which this node lacks")
+            peers.refuse(message.from, "it refers to a Raft snapshot as of \(head.mark), which this node lacks")
         default: node.hear(message)
         }
     }

@@ -58,7 +58,7 @@ package struct MembershipPlan {
                 guard let best = furthestFirst.min(by: { LeadObstacle.isLess(obstacles[$0], than: obstacles[$1]) })
                 else {
                     throw NodeError(
-                        .refused, "No other voter is connected, so no node can take the lead.", remedy: list)
+                        .refused, "No other voter is connected, so no node can become leader.", remedy: list)
                 }
                 return try successor(best, leader: leader, followers: followers, obstacles: obstacles)
             }
@@ -67,7 +67,7 @@ package struct MembershipPlan {
             }
             guard membership.voters.contains(wanted) else {
                 throw NodeError(
-                    .refused, "\(name(wanted)) is no voter. Only a voter can take the lead.",
+                    .refused, "\(name(wanted)) is no voter. Only a voter can become leader.",
                     remedy: list, field: "node")
             }
             guard live.contains(wanted) else {
@@ -82,9 +82,9 @@ package struct MembershipPlan {
         private func refusal(of name: String, with obstacle: LeadObstacle) -> NodeError {
             let sentence: Sentence =
                 switch obstacle {
-                case .differentStore: "\(name) cannot take the lead: its derived data differ from those of most voters."
-                case .incompleteIndex: "\(name) cannot take the lead: its search index is not complete yet."
-                case .wrongClock: "\(name) cannot take the lead: its clock is wrong."
+                case .differentStore: "\(name) cannot become leader: its derived data differ from those of most voters."
+                case .incompleteIndex: "\(name) cannot become leader: its search index is not complete yet."
+                case .wrongClock: "\(name) cannot become leader: its clock is wrong."
                 }
             return NodeError(
                 .refused, sentence, remedy: "`esep node status` on that node says more. Name another voter, or wait.",
@@ -204,7 +204,7 @@ extension NodeError {
                 leader.map { "This node does not lead; \(name($0)) does." } ?? "The centre has no leader now.",
                 remedy: "Try again in a moment.")
         case .transferring(let target):
-            self.init(.busy, "The lead is being transferred to \(name(target)).", remedy: "Try again in a moment.")
+            self.init(.busy, "Leadership is being transferred to \(name(target)).", remedy: "Try again in a moment.")
         case .busy: self.init(.busy, "Too many proposals wait for a quorum.", remedy: "Try again in a moment.")
         case .wrongSize: self.init(.inner, "The log does not accept a change of this size.")
         case .notEstablished: self.init(.busy, "The leader has only just been elected.", remedy: "Try again.")
@@ -216,7 +216,7 @@ extension NodeError {
                 MembershipPlan.Knowledge(membership: .empty, names: [:], live: [], isCaughtUp: { _ in false }))
         case .badTarget:
             self.init(
-                .refused, "Only another voter can take the lead.",
+                .refused, "Only another voter can become leader.",
                 remedy: "`esep centre member list` shows the voters.")
         }
     }
@@ -291,7 +291,7 @@ extension ClusterCheckAnswer {
         }
         if replica == leader {
             return verdict(
-                true, "the others continue; to avoid a pause, transfer the lead first: esep centre member transfer")
+                true, "the others continue; to avoid a pause, transfer leadership first: esep centre member transfer")
         }
         return verdict(true, "\(others.count) other voters are connected and caught up, and \(quorum) must agree")
     }

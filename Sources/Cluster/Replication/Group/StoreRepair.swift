@@ -95,7 +95,7 @@ package struct StoreRepair {
         else { return }
         guard await node.head(at: head.mark.index) == head else { return receiver.discard() }
         logger.notice(
-            "stopping: a copy of the leader's store replaces the store of this node, which differs from most others",
+            "stopping: a Raft snapshot replaces the store of this node, which differs from most others",
             metadata: ["index": "\(head.mark.index)"])
         restart.renewStore(head)
     }
@@ -128,19 +128,19 @@ package struct StoreRepair {
         case .strays(_, let index):
             let name = name(member)
             let what =
-                "the accounts and other derived data of \(name) differ from those of most voters at log entry \(index)"
+                "the registers and other derived data of \(name) differ from those of most voters at log entry \(index)"
             return member == replica && hasRenewedStore
-                ? "\(what), and a new copy of the store did not help: replace it by a new node "
+                ? "\(what), and a new Raft snapshot did not help: replace it by a new node "
                     + "(esep centre member replace \(name) \(Replacement(former: name, address: "").name))"
-                : "\(what): it takes a copy of the leader's store by itself"
+                : "\(what): it will repair itself from a Raft snapshot"
         case .disputed(let members, let index):
             let names = members.map(name).joined(separator: " and ")
             if store.isUpgraded, !hasRenewedStore {
-                return "\(names) were upgraded at different log entries: followers take a copy of the leader's store"
+                return "\(names) were upgraded at different log entries: followers fetch a Raft snapshot"
             }
             return
-                "the accounts and other derived data of \(names) differ at log entry \(index), and nothing shows which "
-                + "are right: stop one after the other, and run `esep node verify` on each"
+                "the registers and other derived data of \(names) differ at log entry \(index), and nothing shows "
+                + "which are right: stop one after the other, and run `esep node verify` on each"
         }
     }
 

@@ -172,7 +172,7 @@ package struct RivalCentres {
             guard time != nil || addresses.generation == 0 else { return nil }
             return PeerRefusal(.removed, milliseconds: time ?? 0)
         } catch {
-            logger.error("the journal cannot be searched for the removal of number \(peer): \(error)")
+            logger.error("the audit log cannot be searched for the removal of number \(peer): \(error)")
             return nil
         }
     }

@@ -149,10 +149,10 @@ package struct CentreActs: Sendable {
         case .refused(OwnOutcome.diskFull, _): throw NodeError(Unavailability.diskFull)
         case .refused(OwnOutcome.stopping, _): throw .stopping
         case .refused(OwnOutcome.unreadable, let reason):
-            throw NodeError(.refused, "The journal cannot store this query, so there is no answer: \(reason).")
+            throw NodeError(.refused, "The audit log cannot store this query, so the result is withheld: \(reason).")
         default:
             throw NodeError(
-                .noLeader, "The access entry could not be committed, so the answer is not given.",
+                .noLeader, "The audit log entry could not be committed, so the result is withheld.",
                 remedy: "Repeat the query.", isDefinite: false)
         }
     }

@@ -259,7 +259,7 @@ package actor CentreNode: TurnTaking {
     /// the snapshot. `write` holds everything that this turn must persist.
     private func leaveForCopy(_ write: LogWrite) {
         isHalted = true
-        logger.notice("stopping: a copy of the leader's store replaces the store of this node")
+        logger.notice("stopping: a Raft snapshot replaces the store of this node")
         closeReplies()
         duties.install(write)
     }

@@ -22,8 +22,8 @@ package struct TerritoryJournal: Sendable {
     package func lines(_ filter: JournalFilter) throws(NodeError) -> [JournalLine] {
         if filter.iin != nil {
             throw NodeError(
-                .wrongRole, "A territory's journal names records, not subjects.",
-                remedy: "Ask the centre for the journal about a person.", field: "iin")
+                .wrongRole, "A territory's audit log names records, not subjects.",
+                remedy: "Ask the centre for the audit log about a person.", field: "iin")
         }
         if let lines = try indexedLines(filter) { return lines }
         return try scannedLines(filter)

@@ -66,8 +66,8 @@ package struct FormerProgress: Hashable, Sendable {
         work.turn.taken.append(.setAside(after: LogAddress(author: author, index: index), last: local))
         work.turn.remarks.append(
             """
-            entries \(index + 1) to \(local) of author \(author.number) are set aside: the centre's log of this author \
-            differs
+            entries \(index + 1) to \(local) of author \(author.number) are quarantined: the centre's log of this \
+            author differs
             """)
         local = index
         work.asideAfter[author] = index

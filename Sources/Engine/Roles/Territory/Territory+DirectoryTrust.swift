@@ -38,7 +38,7 @@ extension Territory {
     mutating func startServing(unconfirmedBecause why: String?, _ work: inout TurnWork) {
         guard restoring.trust == .unconfirmed else { return }
         restoring.trust = .confirmed
-        if let why { work.turn.remarks.append("\(why): numbers are given without the centre's word") }
+        if let why { work.turn.remarks.append("\(why): issuing provisional numbers offline") }
         if unavailability == nil || isMoving { appendStart(&work) }
         continueMoving(&work)
         work.turn.effectsAfterCommit.append(.startDecided)

@@ -42,7 +42,8 @@ extension Territory {
     mutating func take(moved entries: [MovedEntry], first: EntryIndex, _ work: inout TurnWork) {
         guard !entries.isEmpty else {
             if !restoring.isMoveHeld {
-                work.turn.remarks.append("\(state.aside) entries cannot be read and stay aside: see `esep node status`")
+                work.turn.remarks.append(
+                    "\(state.aside) entries cannot be read and stay in quarantine: see `esep node status`")
             }
             restoring.isMoveHeld = true
             return
@@ -63,7 +64,7 @@ extension Territory {
         }
         if state.aside == 0 {
             work.turn.remarks.append(
-                "all entries that were set aside are now in the log of author \(seat.author.number)")
+                "all entries that were quarantined are now in the log of author \(seat.author.number)")
         }
         continueMoving(&work)
     }

@@ -239,7 +239,7 @@ package struct Territory: Sendable {
         case .copied: return .readOnly(Self.copiedReason)
         }
         if isMoving, hasSpace {
-            return .readOnly("\(state.aside) entries set aside are being moved into this log: try again in a moment")
+            return .readOnly("\(state.aside) quarantined entries are being moved into this log: try again in a moment")
         }
         return hasSpace ? nil : .diskFull
     }

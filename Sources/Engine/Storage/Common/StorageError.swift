@@ -81,8 +81,8 @@ extension StorageError: CustomStringConvertible {
             """
         case .derivingPersons:
             """
-            After its upgrade, the centre reads all cards again to find out who is who. Until then it answers nothing \
-            about persons, accounts and figures. Nothing was done. Try again later: `esep node status` shows the \
+            After its upgrade, the centre reads all cards again to resolve identities. Until then it answers nothing \
+            about persons, registers and statistics. Nothing was done. Try again later: `esep node status` shows the \
             progress.
             """
         case .damagedLog(let folder, let what):

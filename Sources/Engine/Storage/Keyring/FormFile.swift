@@ -75,7 +75,7 @@ package final class FormFile: Sendable {
         do throws(SealingError) {
             sealed = try key.wrap(form, name: Self.name(number), nonce: nonce)
         } catch {
-            throw .failed(file: file.path, code: 0, message: "a form cannot be sealed: \(error)")
+            throw .failed(file: file.path, code: 0, message: "a form cannot be encrypted: \(error)")
         }
         try file.turn { connection in
             let insert = try connection.statement(

@@ -8,8 +8,8 @@ enum OfficerText {
     static func table(_ officers: [OfficerAnswer], on day: Day) -> String {
         guard !officers.isEmpty else { return "There are no officers. Add one with `esep officer add`." }
         var table = Table(
-            .text("login"), .text("name"), .text("post"), .text("body"), .text("role"), .text("territory"),
-            .text("state"), .text("signs in with"), .text("replaces"), .text("act"))
+            .text("login"), .text("name"), .text("post"), .text("office"), .text("role"), .text("territory"),
+            .text("state"), .text("signs in with"), .text("replaces"), .text("order"))
         for officer in officers {
             table.add(
                 officer.login, officer.name, officer.post, officer.body, officer.role, officer.territory,

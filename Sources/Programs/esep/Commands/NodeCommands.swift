@@ -230,7 +230,9 @@ struct NodeStatusCommand: NodeCommand {
         table.add(
             "level",
             "\(DisplayText.level(status.level)) in force, \(DisplayText.level(status.highestLevel)) known here")
-        if let percent = status.derivedPercent { table.add("accounts", "derived again by present rules: \(percent) %") }
+        if let percent = status.derivedPercent {
+            table.add("registers", "derived again by present rules: \(percent) %")
+        }
         table.add("state", status.reason.isEmpty ? status.state : "\(status.state): \(status.reason)")
         if let hindrance = status.health?.hindrance, status.reason.isEmpty { table.add("cannot answer", hindrance) }
         table.add("up", DisplayText.age(status.uptimeSeconds))
@@ -332,7 +334,7 @@ struct NodeVerify: Command {
         }
         let (verdict, finding): (VerifyReport.Check.Verdict, String) =
             switch answer.state {
-            case "agree": (.good, "\(answer.compared) account entries derived again; all agree")
+            case "agree": (.good, "\(answer.compared) register entries derived again; all agree")
             case "deriving": (.notCompared, VerifyReport.Check.deriving)
             case "failed": (.notCompared, "not compared: " + answer.differences.joined(separator: "; "))
             case "cut":
@@ -343,7 +345,7 @@ struct NodeVerify: Command {
             default:
                 (
                     .damaged,
-                    "\(answer.compared) account entries derived again; " + answer.differences.joined(separator: "; ")
+                    "\(answer.compared) register entries derived again; " + answer.differences.joined(separator: "; ")
                 )
             }
         return VerifyReport(checks: [.init(name: "accounts", verdict: verdict, finding: finding)])

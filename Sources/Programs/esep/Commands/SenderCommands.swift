@@ -108,7 +108,7 @@ struct SenderList: NodeCommand {
     static func table(_ senders: [SenderAnswer]) -> String {
         var table = Table(
             .text("code"), .text("name"), .text("certificate"), .text("from"), .text("to"), .text("state"),
-            .text("owes"), .text("earlier register"), .text("act"))
+            .text("owes"), .text("earlier register"), .text("order"))
         for sender in senders {
             let owes = sender.owes.joined(separator: " ") + (sender.territory.isEmpty ? "" : " at \(sender.territory)")
             let earlier = LoadText.state(of: sender)

@@ -10,7 +10,7 @@ extension SubjectQuery {
         for (name, text) in [("basis", request.basis), ("purpose", request.purpose)]
         where text.allSatisfy(\.isWhitespace) {
             throw NodeError(
-                .invalid, "\(name) is empty.", remedy: "Give the reason for the query: the journal keeps it.",
+                .invalid, "\(name) is empty.", remedy: "Give the reason for the query: the audit log keeps it.",
                 field: name)
         }
         let texts = [request.surname, request.name, request.patronymic, request.document, request.birth]

@@ -34,7 +34,7 @@ extension MemberOperations {
         guard !leaving.contains(replica) else {
             throw NodeError(
                 .refused, "\(peers.own.name) leads the centre, so it cannot be shut out. Nothing was changed.",
-                remedy: "First transfer the lead: `esep centre member transfer`.", field: "nodes")
+                remedy: "First transfer leadership: `esep centre member transfer`.", field: "nodes")
         }
         let stranded = stranded(seats, known).filter {
             !change.nodes.contains($0) && !named.map(known.name).contains($0)

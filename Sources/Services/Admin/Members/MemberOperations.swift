@@ -298,7 +298,7 @@ package struct MemberOperations {
         case .outdated(let node, let needed): throw .outdated(known.name(node), needed: needed)
         case .indefinite:
             throw NodeError(
-                .timedOut, "No other node took the lead in time. This node still leads.",
+                .timedOut, "No other node became leader in time. This node still leads.",
                 remedy: "`esep centre member list` shows which nodes are behind.")
         }
         for _ in 0..<400 {

@@ -62,7 +62,7 @@ package struct OfficerSuspension: Sendable {
             try await desk.parts.journal.write("officer.suspended", line)
         } catch {
             throw NodeError(
-                error.code, "\(login) is suspended, but the journal cannot store this now.",
+                error.code, "\(login) is suspended, but the audit log cannot store this now.",
                 remedy: "Repeat the command when `esep node status` shows that the node accepts documents.",
                 isDefinite: false)
         }

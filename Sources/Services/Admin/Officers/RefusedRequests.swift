@@ -18,7 +18,7 @@ package struct RefusedRequests {
         do throws(NodeError) {
             try await journal.write("access.refused", caller)
         } catch {
-            logger.warning("a refused request of \(caller.officer) is not in the journal: \(error)")
+            logger.warning("a refused request of \(caller.officer) is not in the audit log: \(error)")
         }
     }
 }

@@ -318,7 +318,7 @@ package final class SignIns: OfficerService {
         do throws(NodeError) {
             try await parts.journal.write(action, Caller(officer: officer, purpose: what))
         } catch {
-            parts.logger.warning("\(action): \(officer), \(what). This is not in the journal: \(error.sentence)")
+            parts.logger.warning("\(action): \(officer), \(what). This is not in the audit log: \(error.sentence)")
         }
     }
 }

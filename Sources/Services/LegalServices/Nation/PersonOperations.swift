@@ -228,7 +228,7 @@ package struct PersonOperations {
         }
         guard let entry = found, try await isVisible(entry, to: caller) else {
             throw NodeError(
-                .notFound, "Account \(type) has no entry \(number).",
+                .notFound, "Register \(type) has no entry \(number).",
                 remedy: "Give the number as an answer about the person shows it, such as 3/2026/00000052.",
                 field: "number")
         }

@@ -31,8 +31,9 @@ struct DestructionChecks {
             throw NodeError(
                 .refused,
                 "Since the block, a correction has put another person into \(list(corrected)). "
-                    + "Matter \(matter.number) would destroy the data of that person, too. Nothing was changed.",
-                remedy: "Unblock matter \(matter.number), and block the data of the right person again. "
+                    + "Restriction case \(matter.number) would destroy the data of that person, too. "
+                    + "Nothing was changed.",
+                remedy: "Unblock restriction case \(matter.number), and block the data of the right person again. "
                     + "Former values in a corrected record can be destroyed with `esep record correct --erase-old`.",
                 field: "matter")
         }
@@ -40,9 +41,9 @@ struct DestructionChecks {
         guard omitted.isEmpty else {
             throw NodeError(
                 .refused,
-                "Accounts of this person also rest on \(list(omitted)), which matter \(matter.number) does not name. "
-                    + "Nothing was changed.",
-                remedy: "Unblock matter \(matter.number), and block these records together with its own.",
+                "Register entries of this person also depend on \(list(omitted)), which restriction case "
+                    + "\(matter.number) does not name. Nothing was changed.",
+                remedy: "Unblock restriction case \(matter.number), and block these records together with its own.",
                 field: "matter")
         }
         try requireOpenClaim(of: matter, lines)
@@ -57,7 +58,8 @@ struct DestructionChecks {
                 continue
             }
             throw NodeError(
-                .refused, "The open search \(search.number.text) bars the destruction. Nothing was changed.",
+                .refused,
+                "The active wanted notice \(search.number.text) prevents the destruction. Nothing was changed.",
                 remedy: "The data can stay blocked. Ask the body that searches to end or cancel the search first.",
                 field: "matter")
         }
@@ -80,9 +82,10 @@ struct DestructionChecks {
         guard !claims.isEmpty, claims.allSatisfy(\.state.state.isClosed) else { return }
         throw NodeError(
             .refused,
-            "The claim for which matter \(matter.number) blocks the data has ended, or the person has withdrawn it. "
-                + "Nothing was changed.",
-            remedy: "Unblock matter \(matter.number). To destroy the data on another ground, block them again.",
+            "The claim for which restriction case \(matter.number) blocks the data has ended, or the person has "
+                + "withdrawn it. Nothing was changed.",
+            remedy:
+                "Unblock restriction case \(matter.number). To destroy the data on another ground, block them again.",
             field: "matter")
     }
 

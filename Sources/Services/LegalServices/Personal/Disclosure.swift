@@ -111,7 +111,8 @@ package struct Disclosure {
             guard others.contains(where: { other in found.contains { $0.number == other.number } }) else { continue }
             throw NodeError(
                 .conflict, "\(found.count) subjects have this IIN, and one can be another person. Nothing was shown.",
-                remedy: "Decide first who is who: `esep person conflicts`, then `esep person link` or `unlink`.",
+                remedy:
+                    "Resolve the possible matches first: `esep person conflicts`, then `esep person link` or `unlink`.",
                 field: "iin")
         }
         if chosen == nil { try NamedPerson(numbers: [], bearers: found, lines: []).requireOne() }

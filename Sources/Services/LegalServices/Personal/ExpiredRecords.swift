@@ -97,7 +97,7 @@ extension NodeError {
     /// The data of expired records were blocked, but the act that destroys them failed.
     fileprivate static func onlyBlocked(_ matter: UInt64, _ error: NodeError) -> NodeError {
         var error = error
-        error.sentence = "The data are blocked as matter \(matter), and not destroyed: \(error.sentence)"
+        error.sentence = "The data are blocked as restriction case \(matter), and not destroyed: \(error.sentence)"
         error.remedy = "\(error.remedy) Then run `esep personal destroy \(matter)`."
         error.isDefinite = false
         return error

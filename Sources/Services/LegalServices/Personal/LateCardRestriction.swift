@@ -73,6 +73,6 @@ package struct LateCardRestriction {
             [.personal(act)],
             ActRequest(number: matter.begun.number, date: matter.begun.date, basis: matter.begun.basis),
             Caller(officer: "node"))
-        logger.notice("blocked later cards of matter \(number) as matter \(act.number)")
+        logger.notice("blocked later cards of restriction case \(number) as restriction case \(act.number)")
     }
 }

@@ -93,12 +93,12 @@ struct PersonalPlans {
         alone.listsClearTexts = true
         guard request == alone else {
             throw NodeError(
-                .invalid, "The list of texts in clear is about all records. Nothing was shown.",
+                .invalid, "The list of unencrypted texts covers all records. Nothing was shown.",
                 remedy: "Give `clear_texts` alone.", field: "clear_texts")
         }
         guard law.catalogue.level >= 5 else {
             throw NodeError(
-                .refused, "Below level 5, new cards still have free text in clear. Nothing was shown.",
+                .refused, "Below level 5, new cards still have unencrypted free text. Nothing was shown.",
                 remedy: "Upgrade all nodes of the centre first.", field: "clear_texts")
         }
         let part = try await PersonalTextSearch(store: store).findClear(after: try Self.place(of: request))
@@ -158,7 +158,7 @@ struct PersonalPlans {
         guard let number = request.matter else { return try scope.lines(about: person, in: request.records) }
         guard person == nil, request.records.isEmpty else {
             throw NodeError(
-                .invalid, "The request names a matter and also persons or records. Nothing was shown.",
+                .invalid, "The request names a restriction case and also persons or records. Nothing was shown.",
                 remedy: "Give `matter` alone.", field: "matter")
         }
         return try scope.lines(of: scope.matter(number, field: "matter"))

@@ -56,13 +56,13 @@ struct PersonalScope {
     func matter(_ number: UInt64?, field: String) throws(NodeError) -> PersonalRegister.Matter {
         guard let number else {
             throw NodeError(
-                .invalid, "The request names no matter. Nothing was changed.",
+                .invalid, "The request names no restriction case. Nothing was changed.",
                 remedy: "Give its number, as `esep personal status` prints it.", field: field)
         }
         guard let matter = UInt32(exactly: number).flatMap({ register.matters[$0] }) else {
             throw NodeError(
-                .notFound, "There is no matter \(number). Nothing was changed.", remedy: "See `esep personal status`.",
-                field: field)
+                .notFound, "Restriction case \(number) does not exist. Nothing was changed.",
+                remedy: "See `esep personal status`.", field: field)
         }
         return matter
     }

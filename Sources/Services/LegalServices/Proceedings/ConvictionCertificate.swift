@@ -189,8 +189,8 @@ package struct ConvictionCertificate {
         let types = edition.accountTypes.filter { !$0.convicted.isEmpty }
         guard !types.isEmpty, found.derivedPercent == nil, named.derivedPercent == nil else {
             throw NodeError(
-                .refused, "The accounts do not follow the rules for certificates yet. Nothing was shown.",
-                remedy: "Wait until `esep cluster status` shows level 4 and no accounts that are derived again.")
+                .refused, "The registers do not follow the rules for certificates yet. Nothing was shown.",
+                remedy: "Wait until `esep cluster status` shows level 4 and no registers that are derived again.")
         }
         func convictions(_ accounts: [SubjectAnswer.Account]) -> [SubjectAnswer.Account] {
             accounts.filter { account in
@@ -208,8 +208,8 @@ package struct ConvictionCertificate {
             throw NodeError(
                 .conflict, "A conviction can be that of this person or of a namesake. Nothing was shown.",
                 remedy: """
-                    Decide on the page “Persons” who is who. If no card has the IIN yet, register the request as a \
-                    claim about personal data first.
+                    Resolve the possible matches on the page “Persons”. If no card has the IIN yet, register the \
+                    request as a claim about personal data first.
                     """)
         }
         guard isConvictedHere || found.openLoads.isEmpty else {

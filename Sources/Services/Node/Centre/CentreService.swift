@@ -143,7 +143,7 @@ final class CentreService: SignalledNode {
         try NodeError.translating { () throws(StorageError) in
             try keys.plantAll()
             if try keys.eraseMissed() {
-                logger.warning("this store is older than destructions of personal data: territories bring them back")
+                logger.warning("this database lacks recent destruction orders; territories will resend the orders")
             }
         }
         wiring.connect(self)

@@ -119,7 +119,7 @@ struct CentreStatus {
     }
 
     private static let heldWork =
-        "This node runs with `--hold-work`, so accounts and findings can be out of date. "
+        "This node runs with `--hold-work`, so registers and findings can be out of date. "
         + "Remove the option after the next upgrade."
 
     /// Warnings about data and keys of this node, for `esep cluster check`.

@@ -53,7 +53,7 @@ struct CentreVerification {
                 progress(seen.done, seen.total)
                 return true
             }
-            checks.append(check("accounts", accounts, of: "account entries derived anew"))
+            checks.append(check("accounts", accounts, of: "register entries derived again"))
             if !accountsOnly {
                 let state = try store.check.stateDigests()
                 let digest = Digest.of(state.tables.flatMap { Array($0.name.utf8) + $0.digest.bytes })

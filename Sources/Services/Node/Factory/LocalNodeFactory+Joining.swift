@@ -133,7 +133,7 @@ extension LocalNodeFactory {
         } catch {
             throw NodeError(
                 .inner, "The centre accepted the node, but its files could not be written: \(error).",
-                remedy: "Mend the cause. Then repeat the command with the same token and directory.", isDefinite: false)
+                remedy: "Fix the cause. Then repeat the command with the same token and directory.", isDefinite: false)
         }
         // If this fails, the node's first start does it.
         try? JoinAttempt.forget(in: keyring)
@@ -171,7 +171,7 @@ extension LocalNodeFactory {
         if options.isRebuild || options.replaces != nil {
             throw NodeError(
                 .invalid,
-                "--rebuild is only for territories. A new node of the centre gets a copy of the leader's store.",
+                "--rebuild is only for territories. A new node of the centre gets a Raft snapshot.",
                 remedy: "Join without --rebuild, then replace the lost node: `esep centre member replace`.",
                 field: "rebuild")
         }

@@ -179,7 +179,7 @@ extension LocalNodeFactory {
             guard DiskSpace.free(at: directory.root.path) ?? 0 >= needed else {
                 throw NodeError(
                     .readOnly,
-                    "A copy of the store needs \(needed >> 20) MiB, and the disk has less. Nothing was changed.",
+                    "A Raft snapshot needs \(needed >> 20) MiB, and the disk has less. Nothing was changed.",
                     remedy: "Free space on this disk, then repeat the command.")
             }
             try manager.createDirectory(

@@ -86,7 +86,7 @@ package struct LocalNodeFactory: Sendable {
             try NodeCertificates.sealKey(files)
         } catch {
             // The node also works with the clear key. The next start tries again.
-            logger.error("the node's private key stays in clear in \(files.directory.clearKey): \(error)")
+            logger.error("the node's private key stays unencrypted in \(files.directory.clearKey): \(error)")
         }
         try NodeError.translated(JoinAttempt.forget(in: files.keyring))
         if let warning = SQLiteRelease.warning { logger.debug("\(warning)") }
@@ -147,7 +147,7 @@ package struct LocalNodeFactory: Sendable {
         switch files.configuration.role {
         case .territory where accountsOnly:
             throw NodeError(
-                .wrongRole, "A territory has no accounts.", remedy: "Run this at a node of the centre.")
+                .wrongRole, "A territory has no registers.", remedy: "Run this at a node of the centre.")
         case .territory:
             checks += TerritoryVerification(files: files, catalogue: try Self.catalogue()).run()
         case .centre:

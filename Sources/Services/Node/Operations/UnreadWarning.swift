@@ -29,8 +29,8 @@ extension NodeStatusAnswer {
         }
         if aside.count > 0 {
             warnings.append(
-                "\(aside.count) entries of earlier logs cannot be read, so they stay aside and the centre lacks them "
-                    + "(\(aside.list)). " + UnreadData.remedy)
+                "\(aside.count) entries of earlier logs cannot be read, so they stay in quarantine and the "
+                    + "centre lacks them (\(aside.list)). " + UnreadData.remedy)
         }
         if unread.count + aside.count > 0 { unreadRecords = UInt64(unread.count + aside.count) }
     }

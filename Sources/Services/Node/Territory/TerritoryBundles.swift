@@ -75,7 +75,7 @@ struct TerritoryBundles {
     ) throws(NodeError) -> [UInt8] {
         guard let epoch = try NodeError.translated(keys.epoch()) else {
             throw NodeError(
-                .refused, "This node has no key of the centre to seal a bundle to.",
+                .refused, "This node has no key of the centre to encrypt a bundle with.",
                 remedy:
                     "Make one at the centre with `esep bundle rekey`. The node receives it with its next connection.")
         }
@@ -203,7 +203,7 @@ struct TerritoryBundles {
         guard frame.author == node.seat.author.number else { throw foreign(frame) }
         let whose = reply == nil ? ", which this node has deleted" : " of another copy of this node"
         throw NodeError(
-            .refused, "The receipt is sealed to key \(key)\(whose).",
+            .refused, "The receipt is encrypted to key \(key)\(whose).",
             remedy: "Export a new bundle, import it at the centre, and bring its receipt here.", field: "bundle")
     }
 

@@ -51,7 +51,8 @@ extension TerritoryService {
                 """
         } else if state.aside > 0, state.aside <= node.moving.unread.count {
             view = SeatingAnswer(
-                state: "moving", sentence: "\(state.aside) entries of earlier logs cannot be read, and stay aside.")
+                state: "moving",
+                sentence: "\(state.aside) entries of earlier logs cannot be read, and stay in quarantine.")
             view.next = "New documents are registered. `esep node status` says what the entries need."
         } else if state.aside > 0 {
             view = SeatingAnswer(

@@ -2,9 +2,9 @@ import Glibc
 
 /// Planted bugs of the replica. One is switched on at a time.
 package enum PlantedBug: String, CaseIterable, Sendable {
-    /// A repeated answer counts as the vote of another voter (R4).
+    /// A repeated answer counts as the vote of another voter.
     case repeatedVotesCount
-    /// A vote is sent before it is stored (R5).
+    /// A vote is sent before it is stored.
     case voteToldBeforeStored
     /// The vote is never stored.
     case voteNotStored
@@ -12,15 +12,15 @@ package enum PlantedBug: String, CaseIterable, Sendable {
     case votesTwice
     /// The longer log wins an election, whatever its last term (§3.6.1).
     case longerLogWins
-    /// A leader commits an entry of an older term by counting copies (R6).
+    /// A leader commits an entry of an older term by counting copies.
     case oldTermCountedAsCommitted
-    /// A follower commits entries that the message does not prove (R7).
+    /// A follower commits entries that the message does not prove.
     case commitPastProven
     /// A heartbeat names a commit index beyond what the follower acknowledged, and the follower commits up to it.
     case heartbeatCommitsUnbounded
     /// A follower commits up to the index in a heartbeat without checking that it still has these entries.
     case heartbeatCommitsUnproven
-    /// Entries are acknowledged before they are stored (R8).
+    /// Entries are acknowledged before they are stored.
     case appendAcknowledgedBeforeStored
     /// A follower acknowledges its whole log, instead of what the message proves.
     case acknowledgesWholeLog
@@ -36,14 +36,14 @@ package enum PlantedBug: String, CaseIterable, Sendable {
     case jointPhaseSkipped
     /// Learners count in the quorum of a commit.
     case learnersCount
-    /// A membership takes effect only when it is committed (R2).
+    /// A membership takes effect only when it is committed.
     case membershipOnlyWhenCommitted
-    /// After a truncation, the membership of a removed entry stays in effect (R2).
+    /// After a truncation, the membership of a removed entry stays in effect.
     case truncationKeepsMembership
     /// A single voter is added or removed without a joint phase, even during another change, and before the leader has
-    /// committed an entry of its term (R1).
+    /// committed an entry of its term.
     case changesOverlap
-    /// Reads are answered without asking a quorum (R9).
+    /// Reads are answered without asking a quorum.
     case readsWithoutRound
     /// Reads are answered if the last check of the quorum is younger than an election timeout. A pause of the leader
     /// stays unnoticed.
