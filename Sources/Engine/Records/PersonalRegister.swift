@@ -111,7 +111,7 @@ package struct PersonalRegister: Hashable, Sendable {
     private func refusal(toBegin act: PersonalAct) -> Refusal? {
         guard act.number == next else {
             return Refusal(
-                code: "outdated", reason: "another officer has begun matter \(act.number) meanwhile",
+                code: "outdated", reason: "another officer has opened restriction case \(act.number) meanwhile",
                 remedy: "repeat the command")
         }
         guard !act.parts.isEmpty else {
@@ -127,7 +127,8 @@ package struct PersonalRegister: Hashable, Sendable {
         }
         return sameMatter(as: act.parts).map { same in
             Refusal(
-                code: "personal-closed", reason: "matter \(same.number) has \(same.state.rawValue) these data already",
+                code: "personal-closed",
+                reason: "restriction case \(same.number) has \(same.state.rawValue) these data already",
                 remedy: "see `esep personal status \(same.number)`")
         }
     }
@@ -153,7 +154,7 @@ package struct PersonalRegister: Hashable, Sendable {
             let found = matters[act.number].map { "is \($0.state.rawValue)" } ?? "does not exist"
             return Refusal(
                 code: "personal-state",
-                reason: "matter \(act.number) \(found), and only one that is \(state.rawValue) "
+                reason: "restriction case \(act.number) \(found), and only one that is \(state.rawValue) "
                     + "can be continued so", remedy: "see `esep personal status`")
         }
         guard act.verb == .destroy else { return nil }

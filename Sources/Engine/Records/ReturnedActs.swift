@@ -42,7 +42,7 @@ package struct ReturnedActs: Sendable {
             guard act.number > 0 else {
                 return .refused(
                     PersonalRegister.Refusal(
-                        code: "personal-state", reason: "its matter could not begin again",
+                        code: "personal-state", reason: "its restriction case could not be reopened",
                         remedy: "see `esep personal status`"))
             }
             if let matter = register.matters[act.number], !matter.isOpen { return .inForce }

@@ -59,7 +59,7 @@ struct PersonalRegisterTests {
     @Test func onePersonOfABlockedRecordIsBlockedAndDestroyedAlone() {
         let all = Self.parts + [PersonalAct.Part(record: Self.record, slot: 2)]
         let acts = [Self.act(.block, 1, all), Self.act(.block, 2, Self.parts)]
-        #expect(Self.register(acts).refusal(of: Self.act(.block, 3, Self.parts))?.reason.contains("matter 2") == true)
+        #expect(Self.register(acts).refusal(of: Self.act(.block, 3, Self.parts))?.reason.contains("case 2") == true)
         let register = Self.register(acts + [Self.act(.destroy, 2), Self.act(.unblock, 1)])
         #expect(register.refusal(of: Self.act(.block, 3, Self.parts))?.code == "personal-closed")
         #expect(register.refusal(of: Self.act(.block, 3, all)) == nil)
