@@ -144,7 +144,7 @@ struct MembershipPlanTests {
     }
 
     @Test func aVoterThatIsWorseOffThanTheLeaderDoesNotGetTheLead() throws {
-        func successor(_ wanted: ReplicaID?, _ obstacles: [ReplicaID: LeadObstacle]) throws -> ReplicaID {
+        func successor(_ wanted: ReplicaID?, _ obstacles: [ReplicaID: LeadershipObstacle]) throws -> ReplicaID {
             try Self.group().successor(wanted, leader: 1, followers: [(2, 10), (3, 20)], obstacles: obstacles)
         }
         #expect(try successor(nil, [3: .incompleteIndex]) == 2)

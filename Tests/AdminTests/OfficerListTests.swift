@@ -66,7 +66,7 @@ struct OfficerListTests {
 
     @Test func theCheckNamesWhatIsLeftAfterANewAuthorityUntilNothingIs() {
         let officers = ["a", "b", "c"].map { Known.officer($0, .analyst) }
-        var remains = TheftRemains(
+        var remains = PendingRekeySteps(
             authority: AuthorityRegister(), officers: Known.register(officers.map { (.added, $0) }),
             progress: RekeyingProgress(replaced: 10, hasOldBundleKey: true),
             seats: [.init(name: "kz-75-1", key: "75", backup: 15), .init(name: "kz-10-1", key: "10")],

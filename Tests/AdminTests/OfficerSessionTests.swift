@@ -151,7 +151,7 @@ struct OfficerSessionTests {
 
     /// Returns desks of the centre and of KZ-75, connected to each other.
     private func desks() throws -> (centre: SignIns, territory: SignIns) {
-        let centre = office.desk(passKey: OfficerPass.Key(searchKey: SystemRandom.secret()))
+        let centre = office.desk(passKey: OfficerSessionToken.Key(searchKey: SystemRandom.secret()))
         let territory = office.desk(at: "KZ-75") { question throws(NodeError) in
             guard let read = OfficerQuestion(question.bytes) else { return [] }
             return await centre.answer(read, from: .territory("KZ-75"))
@@ -227,7 +227,7 @@ struct OfficerSessionTests {
         let (centre, _) = try desks()
         let line = OfficerQuestion.journal(
             action: "officer.refused", Caller(officer: "network:10.0.0.1", purpose: "wrong"))
-        for asker in [Asker.territory("KZ-75"), .stranger("centre-9")] {
+        for asker in [ForwardingPeer.territory("KZ-75"), .stranger("centre-9")] {
             #expect(await centre.answer(line, from: asker) == [])
         }
         #expect(office.lines.isEmpty)

@@ -27,7 +27,7 @@ struct SignInsTests {
             var what: String
         }
 
-        struct Journal: SignInJournal {
+        struct Journal: SignInAuditLog {
             let lines = Lines()
 
             func write(_ action: String, _ caller: Caller) async throws(NodeError) {
@@ -59,7 +59,7 @@ struct SignInsTests {
         }
 
         func desk(
-            at territory: String? = nil, passKey: OfficerPass.Key? = nil,
+            at territory: String? = nil, passKey: OfficerSessionToken.Key? = nil,
             askCentre: (@Sendable (OfficerQuestion) async throws(NodeError) -> [UInt8])? = nil,
             claimCode: (@Sendable (UsedCode) async -> Bool?)? = nil
         ) -> SignIns {
@@ -137,7 +137,8 @@ struct SignInsTests {
 
     // MARK: Replicated sessions
 
-    private func replicate(_ source: SignIns, to target: SignIns, as asker: Asker = .centre("c1")) async throws {
+    private func replicate(_ source: SignIns, to target: SignIns, as asker: ForwardingPeer = .centre("c1")) async throws
+    {
         let updates = source.state.withLock { $0.sessions.updates(after: 0, at: office.moment.steadyMilliseconds) }
         let message = try #require(OfficerQuestion(OfficerQuestion.sessions(updates.updates).bytes))
         _ = await target.answer(message, from: asker)
@@ -410,7 +411,7 @@ struct SignInsTests {
 
     @Test func anOfficerLearnsAtTheTerritoryOfWrongCodesAtTheCentre() async throws {
         office.add("timur", .supervisor)
-        let centre = office.desk(passKey: OfficerPass.Key(searchKey: SystemRandom.secret()))
+        let centre = office.desk(passKey: OfficerSessionToken.Key(searchKey: SystemRandom.secret()))
         let territory = office.desk(at: "KZ-75") { question throws(NodeError) in
             guard let read = OfficerQuestion(question.bytes) else { return [] }
             return await centre.answer(read, from: .territory("KZ-75"))
@@ -426,7 +427,7 @@ struct SignInsTests {
         let other = office.add("dana", .supervisor, territory: "KZ-71")
         let centre = office.desk()
         let codes = CodePauses.WrongCodes(credential: other.credential, counts: [1: 9], age: 0)
-        for asker in [Asker.territory("KZ-75"), .stranger("centre-9")] {
+        for asker in [ForwardingPeer.territory("KZ-75"), .stranger("centre-9")] {
             _ = await centre.answer(.wrongCodes([codes]), from: asker)
             #expect(centre.wrongCodes == nil)
         }

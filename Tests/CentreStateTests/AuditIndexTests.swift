@@ -72,7 +72,7 @@ struct AuditIndexTests {
 
     /// Returns the entries about the person, and the number of decrypted texts and rows that were tested.
     private func find() throws -> (found: Found, tested: Int) {
-        let (journal, sought) = (fixture.store.journal, SoughtPersons(persons))
+        let (journal, sought) = (fixture.store.journal, AuditedPersonMatcher(persons))
         let marks = PersonMarks(person: persons, others: [])
         var (found, tested) = (Found(), 0)
         func counted(_ result: Bool) -> Bool {
@@ -113,7 +113,7 @@ struct AuditIndexTests {
         let after = try find()
         #expect(after.found == during.found && after.tested < 10 && during.tested > 600)
         #expect(try fixture.store.journal.lookCounts(on: day...day) == counts)
-        #expect(try fixture.store.journal.unusualReaders(on: day) == [JournalName("officer:marat")])
+        #expect(try fixture.store.journal.unusualReaders(on: day) == [AuditedOfficer("officer:marat")])
         let voter = try CentreFixture(at: nil)
         try voter.replay(fixture.history, inGroupsOf: 3, reopening: false)
         let (own, theirs) = (try fixture.store.check.stateDigests(), try voter.store.check.stateDigests())
@@ -127,7 +127,7 @@ struct AuditIndexTests {
             for officer in [nil, "aliya", "officer:aliya at KZ-75", "officer:marat", "operator", "dana"] {
                 for action in [nil, "person.find", "record.show", "token.issued"] {
                     for territory in [nil, "KZ-75", "centre", "KZ-10"] {
-                        let part = CentreJournal.Part(to: end, territory: territory)
+                        let part = CentreAuditLog.Part(to: end, territory: territory)
                         let rows = try fixture.store.journal.rows(officer: officer, action: action, in: part, limit: 2)
                         lists.append(rows.map(\.at))
                     }

@@ -28,7 +28,7 @@ extension CentreFixture {
     ///
     /// - Returns: number of figures that are not zero.
     @discardableResult
-    func judge(_ plans: [CountPlan], _ moment: String, by columns: PresentColumns? = nil) throws -> Int {
+    func judge(_ plans: [CountPlan], _ moment: String, by columns: LiveFactColumns? = nil) throws -> Int {
         try (columns ?? store.columns).read(store) { count, connection in
             var run = try CountRun(plans: plans, tables: store.tables, connection: connection)
             let (expected, found) = (try run.answers(), try count.answers(plans))
@@ -140,7 +140,7 @@ struct ColumnCountTests {
         let fixture = try CentreFixture(at: .fourth)
         let history = try AccountHistory(seed: seed, fixture: fixture, days: 28)
         let plans = try fixture.plansOfAllForms("2026-02")
-        let columns = PresentColumns(budget: budget)
+        let columns = LiveFactColumns(budget: budget)
         var dice = Dice(seed: seed &+ 50)
         var acts = SubjectActs()
         for (turn, payload) in history.shuffled(&dice).enumerated() {

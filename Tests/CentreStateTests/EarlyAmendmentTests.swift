@@ -156,7 +156,7 @@ import Wire
             Write(field: field, place: 0, value: .text("75-1"), replaces: [Dot(at: seen[0].at, place: 0)]),
             Write(field: RecordField.cancelled, place: 1, value: nil, replaces: [Dot(at: seen[1].at, place: .max)]),
         ]
-        partner.amend(.correct, "WN-1", record: ("MVD", "1"), "1-c", LastingNames(seen).added(to: writes))
+        partner.amend(.correct, "WN-1", record: ("MVD", "1"), "1-c", StableEntryNames(seen).added(to: writes))
         try fixture.send(partner)
         #expect(try wanted() == ["Бекова"], "the cancellation stays undone")
         #expect(try fixture.store.records.discrepancies(limit: 9).isEmpty)

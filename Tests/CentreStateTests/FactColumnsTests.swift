@@ -32,8 +32,8 @@ struct FactColumnsTests {
     }
 
     @Test func notesWaitForTheirCommitAndEndAtALimit() {
-        let pending = PendingFactNotes(limit: 3)
-        var notes = FactNotes()
+        let pending = DirtyFactQueue(limit: 3)
+        var notes = DirtyFactRows()
         notes.notePerson(of: SubjectNumber(1))
         for index: LogIndex in [4, 5, 6] { pending.add(notes, at: index) }
         #expect(pending.take(after: 0, upTo: 5)?.count == 2)
@@ -64,7 +64,7 @@ struct FactColumnsTests {
         let kinds = ["CR-1", "CR-2", "CR-3"]
         try fill(kinds, rows: 1_000, in: fixture)
         func loaded(after asked: [String], budget: Int) throws -> (kinds: [String], bytes: Int) {
-            let present = PresentColumns(budget: budget)
+            let present = LiveFactColumns(budget: budget)
             for kind in asked {
                 let plan = CountPlan(kind: kind, test: .always, accounted: nil, joins: [], measure: .rows, groups: [])
                 #expect(try present.read(fixture.store) { count, _ in try count.answers([plan]) }[0][0].value == 1_000)

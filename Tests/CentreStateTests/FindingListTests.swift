@@ -160,7 +160,7 @@ struct FindingListTests {
 
     /// The desk counts them, and a nation can have 100,000.
     @Test func openFindingsAreCountedWithoutALookAtEachOfThem() throws {
-        let rows = WaitingCounts.findings(except: ["V205"]).replacing("?1", with: "'KZ-75'")
+        let rows = PendingDecisionCounts.findings(except: ["V205"]).replacing("?1", with: "'KZ-75'")
         let plan = try fixture.rows("EXPLAIN QUERY PLAN SELECT \(rows)")
         #expect(plan.joined().joined().contains("COVERING INDEX finding_open"), "\(plan)")
     }

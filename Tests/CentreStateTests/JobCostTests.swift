@@ -43,7 +43,7 @@ struct JobCostTests {
     private func steps(_ work: () throws -> Any?) throws -> Int {
         func take() throws -> Int {
             let read = try store.file.read { try Self.takeSteps($0) + store.file.read(Self.takeSteps) }
-            return try read + store.file.turn(synced: false) { Self.takeSteps($0) }
+            return try read + store.file.transaction(synced: false) { Self.takeSteps($0) }
         }
         _ = try take()
         _ = try work()
@@ -59,7 +59,7 @@ struct JobCostTests {
             "late cards": { try store.personalData.lateCards() },
             "key erasure": { try store.erasures.orders(after: 0, limit: 9) },
             "tree heads": { try store.tree.heads(limit: 1) },
-            "deadlines": { try store.file.read(Judging.nextDue) },
+            "deadlines": { try store.file.read(PendingRuleChecks.nextDue) },
             "conflict index": { try ConflictRows(store).anchors(limit: 9) },
             "status": { try (store.rollback(), store.editionGaps(on: day), store.rejectedLogs()) },
             "progress": { try (store.unread.list(), store.derivedPercent()) },
@@ -91,7 +91,9 @@ struct JobCostTests {
                 SELECT 1, 0, 0, zeroblob(32), 'journal', max(at) - 110 FROM journal
                 """)
             return try steps {
-                try store.file.turn { try StateWalk(connection: $0).step(at: LogIndex(16), leaderMilliseconds: 0) }
+                try store.file.transaction {
+                    try RollingStateDigest(connection: $0).step(at: LogIndex(16), leaderMilliseconds: 0)
+                }
             }
         }
         #expect(costs[0] > 100 && costs[1] <= costs[0] + 100, "\(costs)")

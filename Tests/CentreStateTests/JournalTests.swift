@@ -71,9 +71,9 @@ struct JournalTests {
         fixture.leaderMilliseconds += 86_400_000
         try record("account.show", by: "officer:marat")
 
-        func lines(_ part: CentreJournal.Part, by officer: String? = nil) throws -> [String] {
+        func lines(_ part: CentreAuditLog.Part, by officer: String? = nil) throws -> [String] {
             try fixture.store.journal.rows(officer: officer, in: part, limit: 99)
-                .filter { LookCounts.actions.contains($0.action) }.map { "\($0.action) \($0.officer)" }
+                .filter { AuditedReadCounts.actions.contains($0.action) }.map { "\($0.action) \($0.officer)" }
         }
         let (today, tomorrow) = (Self.day.firstMillisecond, Self.day.adding(days: 1).firstMillisecond)
         #expect(try lines(.init(from: tomorrow)) == ["account.show officer:marat"])
@@ -116,13 +116,14 @@ struct JournalTests {
         for _ in 1...21 { try record("person.find", by: "officer:aliya at KZ-75") }
         for _ in 1...60 { try record("person.link", by: "officer:marat") }
         let counts = try fixture.store.journal.lookCounts(on: Self.day...Self.day)
-        #expect(counts.areUnusual(by: JournalName("officer:aliya"), on: Self.day), "30 and 21 looks")
-        #expect(!counts.areUnusual(by: JournalName("officer:marat"), on: Self.day), "a decision is no look")
+        #expect(counts.areUnusual(by: AuditedOfficer("officer:aliya"), on: Self.day), "30 and 21 looks")
+        #expect(!counts.areUnusual(by: AuditedOfficer("officer:marat"), on: Self.day), "a decision is no look")
         let own = try fixture.store.journal.lookCounts(on: Self.day...Self.day, by: "officer:aliya")
         #expect(own == counts, "nobody else looked")
-        #expect(try fixture.store.journal.lookCounts(on: Self.day...Self.day, by: "officer:marat") == LookCounts())
+        #expect(
+            try fixture.store.journal.lookCounts(on: Self.day...Self.day, by: "officer:marat") == AuditedReadCounts())
         let next = Self.day.adding(days: 1)
-        #expect(try fixture.store.journal.lookCounts(on: next...next) == LookCounts())
+        #expect(try fixture.store.journal.lookCounts(on: next...next) == AuditedReadCounts())
     }
 
     @Test func onlyAnOfficersOwnRecentSearchesCount() throws {

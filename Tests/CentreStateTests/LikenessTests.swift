@@ -203,7 +203,7 @@ struct LikenessTests {
 
     /// The table takes longer to read with each open case. The next transaction needs it, but the start does not.
     @Test(.timeLimit(.minutes(1))) func aStartDoesNotWaitForTheOpenRecords() throws {
-        let memory = LikenessMemory()
+        let memory = LikenessCache()
         let rules = try Catalogue.embedded().newest.likeness
         let started = DispatchSemaphore(value: 0)
         memory.begin { hasSnapshot throws(StorageError) in

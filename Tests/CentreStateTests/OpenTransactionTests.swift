@@ -36,7 +36,7 @@ import Vault
         #expect(applied.entries.count == log.count)
         let digests = try [first, second].map { try $0.store.check.stateDigests().tables.map(\.digest) }
         #expect(digests[0] == digests[1])
-        try second.store.file.turn(synced: true) { try $0.execute("UPDATE applied SET stamp = stamp + 1") }
+        try second.store.file.transaction(synced: true) { try $0.execute("UPDATE applied SET stamp = stamp + 1") }
         #expect(second.store.file.durableMark == UInt64(log.count), "the log is cut behind this mark")
     }
 

@@ -87,7 +87,7 @@ struct RegisterCostTests {
         try fixture.raise()
         try want(["0"], at: abai, fixture)
         for isComplete in [false, false, true] {
-            #expect(try fixture.store.file.read(AccountPlaces.isComplete) == isComplete)
+            #expect(try fixture.store.file.read(AccountTerritoryIndex.isComplete) == isComplete)
             #expect(try scopes(AccountFilter(type: "3"), of: "KZ-10", fixture) == ["=MVD/0", "=MVD/W2"])
             try fixture.apply([.own([])])
         }

@@ -160,15 +160,15 @@ struct TreeTests {
             almaty.append(
                 .access(AccessEntry(officer: "", action: action, subjects: [], position: position, block: nil)))
         }
-        answer(HeadAction.cosigned, size)
-        answer(HeadAction.signed, size + 1_000)
+        answer(TreeHeadAction.cosigned, size)
+        answer(TreeHeadAction.signed, size + 1_000)
         try fixture.send(almaty)
         #expect(try fixture.store.tree.heads(limit: 9).isEmpty, "a territory cannot sign for the centre")
-        try look(HeadAction.signed, position: size)
-        answer(HeadAction.cosigned, size)
-        answer(HeadAction.cosigned, size + 1)
+        try look(TreeHeadAction.signed, position: size)
+        answer(TreeHeadAction.cosigned, size)
+        answer(TreeHeadAction.cosigned, size + 1)
         try fixture.send(almaty)
-        try look(HeadAction.signed, position: size + 5)
+        try look(TreeHeadAction.signed, position: size + 5)
         let heads = try fixture.store.tree.heads(limit: 9)
         #expect(heads.map(\.size) == [size + 5, size])
         #expect(heads.map(\.answers.count) == [0, 1])
@@ -178,10 +178,10 @@ struct TreeTests {
         try beginTree()
         try write(2)
         let size = try present().size
-        for _ in 0..<2 { try look(HeadAction.signed, position: size) }
+        for _ in 0..<2 { try look(TreeHeadAction.signed, position: size) }
         almaty.append(
             .access(
-                AccessEntry(officer: "", action: HeadAction.cosigned, subjects: [], position: size, block: nil)))
+                AccessEntry(officer: "", action: TreeHeadAction.cosigned, subjects: [], position: size, block: nil)))
         try fixture.send(almaty)
         let heads = try fixture.store.tree.heads(limit: 9)
         #expect(heads.map(\.size) == [size] && heads.first?.answers.map(\.author) == [almaty.author])

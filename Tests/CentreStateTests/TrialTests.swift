@@ -132,7 +132,7 @@ import Wire
         try fixture.log.write(
             entries.map(RaftRecord.entry), hardState: HardState(term: 1, vote: nil, last: last), synced: true)
         let error = #expect(throws: StorageError.self) { try fixture.store.applyNextEntries(of: fixture.log) }
-        let left = try #require(error.flatMap(LeftOutEntry.init))
+        let left = try #require(error.flatMap(SkippedRaftEntry.init))
         #expect(left.index == first.next.number)
 
         try fixture.reopen {

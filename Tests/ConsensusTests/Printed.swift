@@ -28,18 +28,18 @@ enum Printed {
 
     private static func body(_ body: RaftMessage.Body) -> String {
         switch body {
-        case .askPreVote(let last): "would you vote? last \(last)"
+        case .requestPreVote(let last): "would you vote? last \(last)"
         case .preVote(let granted): granted ? "would vote" : "would not vote"
-        case .askVote(let last, let transfer): "vote for me, last \(last)" + (transfer ? ", by transfer" : "")
+        case .requestVote(let last, let transfer): "vote for me, last \(last)" + (transfer ? ", by transfer" : "")
         case .vote(let granted): granted ? "votes" : "does not vote"
         case .append(let append): appendText(append)
         case .appended(let match): "holds …\(match)"
         case .appendRefused(let at, let hint): "lacks \(at), perhaps \(hint)"
         case .heartbeat(let beat): "heartbeat commit \(beat.commit) round \(beat.round)"
-        case .heartbeatHeard(let round): "heard round \(round)"
+        case .heartbeatResponse(let round): "heard round \(round)"
         case .staleTerm: "your term is over"
         case .snapshot(let head): "snapshot \(head.mark), \(membership(head.membership))"
-        case .standNow: "stand now"
+        case .timeoutNow: "stand now"
         }
     }
 
@@ -101,7 +101,7 @@ enum Printed {
     private static func damage(_ damage: Replica.Damage) -> String {
         switch damage {
         case .logNotAsTold(let mark): "the log does not hold \(mark), which was promised"
-        case .logShorterThanTold(let last, let told): "the log ends at \(last), \(told) was promised"
+        case .logShorterThanTold(let last, let acknowledged): "the log ends at \(last), \(acknowledged) was promised"
         case .inconsistent(let sentence): sentence
         }
     }

@@ -27,7 +27,7 @@ struct QuorumTests {
         }
     }
 
-    @Test func twoQuorumsOfOneMembershipAlwaysMeet() {
+    @Test func twoQuorumsOfOneMembershipAlwaysIntersect() {
         var chance = SplitMix(seed: 2)
         for _ in 0..<20_000 {
             let membership = Membership(
@@ -41,7 +41,7 @@ struct QuorumTests {
 
     /// Each change of membership shares a quorum with the membership before. So two leaders cannot be elected on both
     /// sides of a step (§4.3).
-    @Test func aHundredThousandRandomChangesKeepQuorumsThatMeet() {
+    @Test func aHundredThousandRandomChangesKeepQuorumsIntersecting() {
         var chance = SplitMix(seed: 3)
         for _ in 0..<100_000 {
             let before = Membership(voters: Self.voters(&chance), learners: [11, 12], highest: 20)

@@ -75,7 +75,7 @@ struct SimulationTests {
     }
 
     /// A failing run can be reduced: most faults of this seed are not needed for the failure.
-    @Test func aFailureIsMadeSmall() throws {
+    @Test func aFailingRunIsMinimised() throws {
         let seeds = Dictionary(uniqueKeysWithValues: try SeedTable.rows("planted.txt"))
         let seed = try #require(seeds["failedSyncRetried"].flatMap { UInt64($0) })
         let world = ConsensusWorld(seed: seed, planted: "failedSyncRetried")

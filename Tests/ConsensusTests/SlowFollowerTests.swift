@@ -34,16 +34,16 @@ struct SlowFollowerTests {
     }
 
     /// Right after a quorum check, twice a second, no follower has answered yet.
-    @Test func theLogIsKeptForAFollowerThatWasHeardBeforeTheLastCheckOfTheQuorum() throws {
+    @Test func theLogIsKeptForAFollowerThatRespondedBeforeTheLastQuorumCheck() throws {
         var bench = try Bench()
         bench.lead()
         bench.take(.propose(context: 1, payloads: Array(repeating: [7], count: 99)))
         bench.hear(.appended(match: 100), from: 2)
         bench.hear(.appended(match: 5), from: 3)
-        #expect(bench.replica.handedOutIndex == 100)
+        #expect(bench.replica.releasedForApplyIndex == 100)
         for _ in 0..<bench.replica.limits.electionTicks {
             #expect(bench.replica.compactionPoint(entriesMax: 1_000) == 5)
-            for peer in [2, 3] as [ReplicaID] { bench.hear(.heartbeatHeard(round: 0), from: peer) }
+            for peer in [2, 3] as [ReplicaID] { bench.hear(.heartbeatResponse(round: 0), from: peer) }
             bench.take(.tick)
         }
         #expect(bench.replica.standing.role == .leader)
@@ -52,7 +52,7 @@ struct SlowFollowerTests {
             "the check of the quorum does not drop a follower at once")
         #expect(bench.replica.compactionPoint(entriesMax: 50) == 50, "the number of kept entries is limited")
         for _ in 0..<2 * bench.replica.limits.electionTicks {
-            bench.hear(.heartbeatHeard(round: 0), from: 2)
+            bench.hear(.heartbeatResponse(round: 0), from: 2)
             bench.take(.tick)
         }
         #expect(bench.replica.compactionPoint(entriesMax: 1_000) == 100, "the log is not kept for a silent follower")
@@ -94,7 +94,7 @@ struct SlowFollowerTests {
         }
         for _ in 0..<5 {
             pass(limits.messageTicks / 2)
-            bench.hear(.heartbeatHeard(round: 0), from: 2)
+            bench.hear(.heartbeatResponse(round: 0), from: 2)
         }
         #expect(bench.replica.standing == Replica.RoleStatus(role: .leader, term: term, leader: 1))
         #expect(bench.replica.commitIndex == commit, "bytes acknowledge no entry")
@@ -105,7 +105,7 @@ struct SlowFollowerTests {
     @Test func aFollowerWaitsForTheEndOfALongMessageOfItsLeader() throws {
         func role(bytesOf peer: ReplicaID, for ticks: Int) throws -> Replica.RoleStatus.Role {
             var bench = try Bench()
-            bench.hear(.heartbeat(.init(commit: 0, told: 0, round: 0)), from: 2, in: 3)
+            bench.hear(.heartbeat(.init(commit: 0, acknowledged: 0, round: 0)), from: 2, in: 3)
             for tick in 0..<ticks {
                 if tick % 4 == 0 { bench.take(.reachable(peer)) }
                 bench.take(.tick)
@@ -126,7 +126,7 @@ struct SlowFollowerTests {
             var token: WriteToken?
             for case .persist(let write) in effects { token = write.token }
             let heard = effects.count { effect in
-                guard case .send(let message) = effect, case .heartbeatHeard = message.body else { return false }
+                guard case .send(let message) = effect, case .heartbeatResponse = message.body else { return false }
                 return true
             }
             return (heard, token)
@@ -134,47 +134,48 @@ struct SlowFollowerTests {
         func heard(_ body: RaftMessage.Body) -> Replica.Event {
             .received(RaftMessage(from: 2, to: 1, term: 3, body: body))
         }
-        let heartbeat = heard(.heartbeat(.init(commit: 0, told: 0, round: 1)))
+        let heartbeat = heard(.heartbeat(.init(commit: 0, acknowledged: 0, round: 1)))
         let first = answers(heartbeat)
         #expect(first.heard == 0, "the term is not on the disk yet")
         let token = try #require(first.token)
         #expect(answers(.stored(token)).heard == 1)
         let entry = RaftEntry(index: 1, term: 3, payload: .proposal([7]))
-        let append = RaftMessage.Append(previous: .zero, entries: [entry], commit: 0, told: 0)
+        let append = RaftMessage.Append(previous: .zero, entries: [entry], commit: 0, acknowledged: 0)
         let written = answers(heard(.append(append)))
         #expect(written.token != nil && written.heard == 0)
         #expect(answers(heartbeat).heard == 1, "unstored entries do not delay the answer")
     }
 
-    /// The host uses `Pulse` to answer heartbeats while the replica waits for the disk.
-    @Test func aPulseAnswersOnlyTheLeaderThatTheReplicaFollows() throws {
-        func heartbeat(from leader: ReplicaID = 2, in term: Term = 3, told: LogIndex = 0) -> RaftMessage {
+    /// The host uses `HeartbeatResponder` to answer heartbeats while the replica waits for the disk.
+    @Test func theHeartbeatResponderAnswersOnlyTheCurrentLeader() throws {
+        func heartbeat(from leader: ReplicaID = 2, in term: Term = 3, acknowledged: LogIndex = 0) -> RaftMessage {
             RaftMessage(
-                from: leader, to: 1, term: term, body: .heartbeat(.init(commit: 0, told: told, round: 7)))
+                from: leader, to: 1, term: term,
+                body: .heartbeat(.init(commit: 0, acknowledged: acknowledged, round: 7)))
         }
         var replica = try Replica(id: 1, limits: ReplicaLimits(), stored: .founding(voters: [1, 2, 3]))
-        #expect(replica.pulse == nil, "the replica has no leader")
+        #expect(replica.heartbeatResponder == nil, "the replica has no leader")
         let effects = replica.step([.received(heartbeat())])
-        #expect(replica.pulse == nil, "the term is not stored yet")
+        #expect(replica.heartbeatResponder == nil, "the term is not stored yet")
         for case .persist(let write) in effects { _ = replica.step([.stored(write.token)]) }
-        let pulse = try #require(replica.pulse)
-        #expect(pulse.answer(to: heartbeat())?.body == .heartbeatHeard(round: 7))
-        for other in [heartbeat(from: 3), heartbeat(in: 2), heartbeat(in: 4), heartbeat(told: 1)] {
-            #expect(pulse.answer(to: other) == nil, "\(other)")
+        let heartbeatResponder = try #require(replica.heartbeatResponder)
+        #expect(heartbeatResponder.answer(to: heartbeat())?.body == .heartbeatResponse(round: 7))
+        for other in [heartbeat(from: 3), heartbeat(in: 2), heartbeat(in: 4), heartbeat(acknowledged: 1)] {
+            #expect(heartbeatResponder.answer(to: other) == nil, "\(other)")
         }
         _ = replica.step([.campaign])
-        #expect(replica.pulse == nil, "the replica is a candidate")
+        #expect(replica.heartbeatResponder == nil, "the replica is a candidate")
     }
 
     /// On a restored disk, another entry can be at an index that the follower once acknowledged.
-    @Test func aHeartbeatCommitsOnlyEntriesThatItsLeaderHasProven() throws {
+    @Test func aHeartbeatCommitsOnlyEntriesThatAnAppendHasMatched() throws {
         var bench = try Bench()
         let entry = RaftEntry(index: 1, term: 2, payload: .proposal([7]))
-        bench.hear(.append(.init(previous: .zero, entries: [entry], commit: 0, told: 0)), from: 2, in: 2)
-        let heartbeat = RaftMessage.Body.heartbeat(.init(commit: 1, told: 1, round: 0))
+        bench.hear(.append(.init(previous: .zero, entries: [entry], commit: 0, acknowledged: 0)), from: 2, in: 2)
+        let heartbeat = RaftMessage.Body.heartbeat(.init(commit: 1, acknowledged: 1, round: 0))
         bench.hear(heartbeat, from: 3, in: 3)
         #expect(bench.replica.commitIndex == 0)
-        bench.hear(.append(.init(previous: entry.mark, entries: [], commit: 0, told: 1)), from: 3, in: 3)
+        bench.hear(.append(.init(previous: entry.mark, entries: [], commit: 0, acknowledged: 1)), from: 3, in: 3)
         bench.hear(heartbeat, from: 3, in: 3)
         #expect(bench.replica.commitIndex == 1)
     }

@@ -180,7 +180,7 @@ final class FakeNode: LocalAnswers {
     func nodeStatus() async throws(NodeError) -> NodeStatusAnswer { throw NodeError(.stopping, "Going down.") }
 
     /// Returns one access to subject 256, with the basis of the caller.
-    func journal(_ filter: JournalFilter, caller: Caller) async throws(NodeError) -> [JournalAnswer] {
+    func journal(_ filter: AuditLogFilter, caller: Caller) async throws(NodeError) -> [JournalAnswer] {
         searchJournal()
         return [
             JournalAnswer(
@@ -198,7 +198,7 @@ final class FakeNode: LocalAnswers {
         return await centre(request)
     }
 
-    func onForwarded(_ answer: @escaping @Sendable (_ request: [UInt8], _ asker: Asker) async -> [UInt8]) {}
+    func onForwarded(_ answer: @escaping @Sendable (_ request: [UInt8], _ asker: ForwardingPeer) async -> [UInt8]) {}
 }
 
 extension FakeNode {

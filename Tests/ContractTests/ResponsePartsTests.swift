@@ -10,14 +10,14 @@ struct ResponsePartsTests {
     private static let key = ForwardedClients.Key(asker: .territory("KZ-75"), ticket: "a")
     private static let response = (0..<100_000).map { UInt8($0 % 251) }
 
-    private func holds(_ parts: ResponseParts, for asker: Asker = Self.key.asker) -> Bool {
+    private func holds(_ parts: ResponseParts, for asker: ForwardingPeer = Self.key.asker) -> Bool {
         parts.part(for: Array("part\na 0 1".utf8), from: asker) != Array("part\n".utf8)
     }
 
     @Test(arguments: [NodeIdentity.Role.territory("KZ-75"), .centre])
     func aCheckPassesBetweenThePartsOfLargeLists(role: NodeIdentity.Role) async throws {
         let centre = Answering(node: try FakeNode(findingCount: 20_000))
-        let asker: Asker = role == .centre ? .centre("centre-2") : Self.key.asker
+        let asker: ForwardingPeer = role == .centre ? .centre("centre-2") : Self.key.asker
         let (requests, requested) = AsyncStream.makeStream(of: CheckedContinuation<Void, Never>.self)
         let inTransit = Mutex(0)
         let node = try FakeNode(role: role) { request in

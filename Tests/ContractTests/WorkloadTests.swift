@@ -46,7 +46,7 @@ struct WorkloadTests {
             })
         if route == .territory || route == .follower {
             let leader = Answering(node: node)
-            let asker: Asker = route == .follower ? .centre("centre-2") : .territory("KZ-75")
+            let asker: ForwardingPeer = route == .follower ? .centre("centre-2") : .territory("KZ-75")
             node = try FakeNode(role: route == .follower ? .centre : .territory("KZ-75"), directory: folder.url.path) {
                 request in
                 // Task-local values do not cross a real link.

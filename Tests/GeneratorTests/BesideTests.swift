@@ -17,10 +17,10 @@ struct BesideTests {
         let base = try GeneratorTests.catalogue.get()
         let editions = try Self.beside().editions
         #expect(editions.map(\.rules) == [["V901"], ["V902", "V903"]])
-        let refused = EditionProof(source: editions[0].source, base: base).defects()
+        let refused = EditionValidator(source: editions[0].source, base: base).defects()
         #expect(refused.count == 1 && refused.first?.reason.hasPrefix("V901: ") == true, "\(refused.map(\.sentence))")
         #expect(refused.first?.place.hasPrefix("line ") == true)
-        #expect(EditionProof(source: editions[1].source, base: base).defects() == [])
+        #expect(EditionValidator(source: editions[1].source, base: base).defects() == [])
         let enacted = try editions[1].source.load()
         #expect(editions[1].forms.count == 2 && editions[1].forms.allSatisfy { enacted.form($0) != nil })
         #expect(enacted.forms.count == base.newest.forms.count + 2)

@@ -10,7 +10,7 @@ import Testing
         -> EditionSource
     {
         var source = try #require(ReleasedLaw.sources(at: level).last)
-        source.from = EditionProofTests.day
+        source.from = EditionValidatorTests.day
         var content = String(decoding: try #require(source.files[file]), as: UTF8.self)
         content.insert(contentsOf: added, at: try #require(content.firstRange(of: text)).upperBound)
         source.files[file] = Array(content.utf8)
@@ -44,7 +44,7 @@ import Testing
         #expect(edition.level == ReleasedLaw.presentLevel && kept == ["clear_texts.json"])
         #expect(Self.placement("CR-1", "note", in: edition) == .clear)
         #expect(Self.placement("RQ-2", "why", in: edition) == .text)
-        #expect(EditionProof(source: source, base: try .embedded()).defects() == [])
+        #expect(EditionValidator(source: source, base: try .embedded()).defects() == [])
     }
 
     @Test func anEditionOfLevel4WhoseStepReadsATextKeepsItsTextsClear() throws {
@@ -57,7 +57,7 @@ import Testing
         #expect(edition.level == ReleasedLaw.presentLevel && kept.contains("clear_texts.json"))
         #expect(Self.placement("RQ-2", "why", in: edition) == .clear)
         let base = try Catalogue.embedded()
-        #expect(EditionProof(source: source, base: base).defects() == [])
+        #expect(EditionValidator(source: source, base: base).defects() == [])
         let both = base.adding(edition).kind("RQ-2", writtenUnder: [base.newest.from, edition.from])
         #expect(both?.field(path: "why")?.placement == .text, "a correction does not open an earlier text")
     }

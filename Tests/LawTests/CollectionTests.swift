@@ -11,7 +11,7 @@ import Testing
     init() throws {
         base = try Catalogue.embedded()
         source = try #require(EditionSource.embedded().last)
-        source.from = EditionProofTests.day
+        source.from = EditionValidatorTests.day
     }
 
     /// Order 25 says for each collection how many copies there are.
@@ -48,10 +48,10 @@ import Testing
         var text = String(decoding: try #require(source.files[Self.file]), as: UTF8.self)
         text.replaceSubrange(try #require(text.firstRange(of: mistake.text), "\(mistake.text)"), with: mistake.other)
         wrong.files[Self.file] = Array(text.utf8)
-        let found = EditionProof(source: wrong, base: base).defects()
+        let found = EditionValidator(source: wrong, base: base).defects()
         #expect(found.count == 1 && found.first?.file == Self.file, "\(found.map(\.sentence))")
         #expect(found.first?.reason.contains(mistake.words) == true, "\(found.map(\.sentence))")
-        #expect(throws: Never.self) { try EditionProof(source: wrong, base: base).requireSound() }
+        #expect(throws: Never.self) { try EditionValidator(source: wrong, base: base).requireSound() }
         #expect(try wrong.load().collections.list.isEmpty)
     }
 }

@@ -25,7 +25,7 @@ import Testing
             fires: "TerritoryTests.aRepeatWithinOneTurnIsSeen",
             quiet: "TerritoryTests.aRepeatedDocumentGetsTheSameNumber"),
         "V011": .init(
-            fires: "TerritoryTests.aCorrectionOfNobodysRecordIsRefused",
+            fires: "TerritoryTests.aCorrectionOfAnUnknownRecordIsRefused",
             quiet: "TerritoryTests.aCorrectionFindsItsRecordThroughAnEarlierCorrectionOfTheSameTurn"),
         "V014": .init(
             fires: "ControlTotalsTests.whatDiffersIsNamed", quiet: "ControlTotalsTests.whatAgreesIsNotNamed"),
@@ -59,7 +59,7 @@ import Testing
             fires: "ReadyFigureTests.aBodyThatDoesNotOweAFigureIsRefused",
             quiet: "ReadyFigureTests.aBodyThatDoesNotOweAFigureIsRefused"),
         "V901": .init(
-            fires: "EditionProofTests.aFigureInAUnitThatNoListHasIsRefused",
+            fires: "EditionValidatorTests.aFigureInAUnitThatNoListHasIsRefused",
             quiet: "HandMadeSearchTests.formSearchBalancesForEachOfItsSixAccounts"),
         "V902": .init(
             fires: "MeasureTests.aMovementThatDoesNotBalanceIsFound",

@@ -9,7 +9,7 @@ import Testing
 
     init() throws {
         base = try Catalogue.embedded()
-        source = try FirstRelease.edition(from: EditionProofTests.day)
+        source = try FirstRelease.edition(from: EditionValidatorTests.day)
         let field = #"{"n":3900,"path":"at_night","type":"flag","labels":["At night","Түнде","Ночью"],"fact":true}"#
         try change("CR-1.json", #""fields":["#, to: #""fields":["# + field + ",")
     }
@@ -37,7 +37,7 @@ import Testing
         #expect(edition.kind("CT-1")?.field(path: "review") != nil)
         #expect(edition.rule("R304") != nil)
         #expect(kept.filter { $0.hasPrefix("rules.json") } == [])
-        #expect(EditionProof(source: source, base: base).defects() == [])
+        #expect(EditionValidator(source: source, base: base).defects() == [])
         #expect(
             renewed.level == ReleasedLaw.presentLevel && renewed.renewed().source.files == renewed.files,
             "it is renewed once")
@@ -93,11 +93,11 @@ import Testing
 
     @Test mutating func anAccountRuleThatIsChangedInOneOfTwoPlacesIsADefect() throws {
         source = try #require(ReleasedLaw.sources(at: 3).last)
-        source.from = EditionProofTests.day
+        source.from = EditionValidatorTests.day
         let rule = #""kind":"CT-1","effect":"open","state":"CONV","if":["#
         try change("account_types.json", rule + #""all","#, to: rule + #""all",["present","case_no"],"#)
         #expect(
-            EditionProof(source: source, base: base).defects().map(\.reason)
+            EditionValidator(source: source, base: base).defects().map(\.reason)
                 == ["account type 1 has a change for CT-1 in rules and none in rules_2"])
     }
 
@@ -123,7 +123,7 @@ import Testing
 
     @Test mutating func belowLevelFourItHasTheAdditionsOfRelease3() throws {
         let former = try ReleasedLaw.catalogue(at: 3, of: .first)
-        #expect(EditionProof(source: source, base: former).defects() == [])
+        #expect(EditionValidator(source: source, base: former).defects() == [])
         let completed = former.adding(try source.load()).newest
         #expect(completed.accountTypes.map(\.rules) == former.newest.accountTypes.map(\.rules))
         #expect(completed.nationalTests.map(\.code) == former.newest.nationalTests.map(\.code))
@@ -147,11 +147,11 @@ import Testing
         file: String, text: String, other: String, reason: String
     ) throws {
         source = try #require(ReleasedLaw.sources(at: 3, of: .first).last)
-        source.from = EditionProofTests.day
+        source.from = EditionValidatorTests.day
         try change(file, text, to: other)
         let former = try ReleasedLaw.catalogue(at: 3, of: .first)
-        #expect(EditionProof(source: source, base: former).defects().map(\.reason) == [reason])
-        #expect(throws: Never.self) { try EditionProof(source: source, base: former).requireSound() }
+        #expect(EditionValidator(source: source, base: former).defects().map(\.reason) == [reason])
+        #expect(throws: Never.self) { try EditionValidator(source: source, base: former).requireSound() }
         #expect(former.adding(try source.load()).newest.rule("R301") != nil)
     }
 }

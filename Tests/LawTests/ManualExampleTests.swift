@@ -13,7 +13,7 @@ struct ManualExampleTests {
         let first = #"{"code":"ERR","labels":["clerical error""#
         #expect(lists.contains(first))
         source.files["code_lists.json"] = Array(lists.replacing(first, with: "\(code),\n\(first)").utf8)
-        let defects = EditionProof(source: source, base: try Catalogue.embedded()).defects()
+        let defects = EditionValidator(source: source, base: try Catalogue.embedded()).defects()
         #expect(defects.isEmpty, "\(defects)")
         #expect(try source.load().codeList("correction_reason")?.code("LETTER") != nil)
     }

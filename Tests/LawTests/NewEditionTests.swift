@@ -11,10 +11,10 @@ import Testing
     init() throws {
         base = try Catalogue.embedded()
         source = try #require(EditionSource.embedded().last)
-        source.from = EditionProofTests.day
+        source.from = EditionValidatorTests.day
     }
 
-    private var defects: [CatalogueDefect] { EditionProof(source: source, base: base).defects() }
+    private var defects: [CatalogueDefect] { EditionValidator(source: source, base: base).defects() }
 
     private func text(_ file: String) throws -> String {
         String(decoding: try #require(source.files[file]), as: UTF8.self)
@@ -89,10 +89,10 @@ import Testing
     ])
     func aCodeThatNeedsTheNameOfAnotherTableIsADefect(code: String, level: Int, isDefect: Bool) throws {
         var source = try #require(ReleasedLaw.sources(at: level).last)
-        source.from = EditionProofTests.day
+        source.from = EditionValidatorTests.day
         let card = String(decoding: try #require(source.files["DS-1.json"]), as: UTF8.self)
         source.files[code + ".json"] = Array(card.replacing("\"DS-1\"", with: "\"\(code)\"", maxReplacements: 1).utf8)
-        let defects = EditionProof(source: source, base: try ReleasedLaw.catalogue(at: level))
+        let defects = EditionValidator(source: source, base: try ReleasedLaw.catalogue(at: level))
             .defects()
         let found = defects.filter { $0.reason.contains("need the same name") }
         #expect(found.map(\.file) == (isDefect ? [code + ".json"] : []), "\(defects)")

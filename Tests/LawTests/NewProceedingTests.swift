@@ -11,7 +11,7 @@ extension ProceedingTests {
         #expect(edition.kind("KY-2")?.field(path: "back") != nil)
         #expect(edition.proceeding(openedBy: "KY-1")?.code == "KEYS")
         source.from = Day(year: 2027, month: 1, day: 1)
-        let defects = EditionProof(source: source, base: try Self.catalogue.get()).defects()
+        let defects = EditionValidator(source: source, base: try Self.catalogue.get()).defects()
         #expect(defects.isEmpty, "\(defects)")
         source.files["KEYS.json"] = Array(Self.unseen.replacing("\"GIVEN\",\"given", with: "\"GAVE\",\"given").utf8)
         #expect(throws: CatalogueDefect.self) { try source.load() }
@@ -44,7 +44,7 @@ extension ProceedingTests {
         var source = try #require(EditionSource.embedded().last)
         source.from = Day(year: 2027, month: 1, day: 1)
         source.files["COMPLAINT.json"] = Array(example.1.utf8)
-        let defects = EditionProof(source: source, base: try Self.catalogue.get()).defects()
+        let defects = EditionValidator(source: source, base: try Self.catalogue.get()).defects()
         #expect(defects.isEmpty, "\(defects)")
 
         let edition = try source.load()

@@ -11,7 +11,7 @@ import Testing
     init() throws {
         base = try Catalogue.embedded()
         source = try #require(EditionSource.embedded().last)
-        source.from = EditionProofTests.day
+        source.from = EditionValidatorTests.day
     }
 
     @Test func eachKindThatIsNoStepNamesFieldsThatItHas() throws {
@@ -38,7 +38,7 @@ import Testing
     @Test func anEditionReplacesTheDataOfTheKindsThatItNames() throws {
         var own = source
         own.files[Self.file] = Array(#"{"kinds":[{"kind":"CR-1","shows":["registration_no"]}]}"#.utf8)
-        #expect(EditionProof(source: own, base: base).defects().isEmpty)
+        #expect(EditionValidator(source: own, base: base).defects().isEmpty)
         let edition = try own.load()
         func shown(_ code: String) throws -> [String] {
             edition.presentation.shown(of: try #require(edition.kind(code))).map(\.path)
@@ -54,7 +54,7 @@ import Testing
     func aMistakeIsReportedAndRefusesNoEnactedEdition(text: String, words: String) throws {
         var wrong = source
         wrong.files[Self.file] = Array(text.utf8)
-        let found = EditionProof(source: wrong, base: base).defects()
+        let found = EditionValidator(source: wrong, base: base).defects()
         #expect(found.count == 1 && found.first?.reason.contains(words) == true, "\(found.map(\.sentence))")
         #expect(throws: Never.self) { try wrong.load() }
     }

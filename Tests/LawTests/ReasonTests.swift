@@ -23,12 +23,14 @@ struct ReasonTests {
 
     /// Otherwise a new ground would be told by default.
     @Test func onlyListedGroundsAreToldAndNoneThatCanMeanAnInvestigation() {
-        #expect(Set(LookGround.all.map(\.code)).count == LookGround.all.count)
-        #expect(LookGround.all.filter(\.isTold).map(\.code) == ["person", "post", "data"])
+        #expect(Set(AuditedReadGround.all.map(\.code)).count == AuditedReadGround.all.count)
+        #expect(AuditedReadGround.all.filter(\.isTold).map(\.code) == ["person", "post", "data"])
         for language in Language.allCases {
-            for ground in LookGround.all { #expect(LookGround.named(by: ground.labels[language]) == ground) }
+            for ground in AuditedReadGround.all {
+                #expect(AuditedReadGround.named(by: ground.labels[language]) == ground)
+            }
         }
-        #expect(LookGround.named(by: "check of SURNAME") == nil && LookGround.named(by: "") == nil)
+        #expect(AuditedReadGround.named(by: "check of SURNAME") == nil && AuditedReadGround.named(by: "") == nil)
     }
 
     /// A person who hides must not learn of the search from the answer sheet.

@@ -13,7 +13,7 @@ import Testing
     init() throws {
         base = try Catalogue.embedded()
         source = try #require(EditionSource.embedded().last)
-        source.from = EditionProofTests.day
+        source.from = EditionValidatorTests.day
     }
 
     private func edition(with terms: [String]) -> EditionSource {
@@ -36,11 +36,11 @@ import Testing
     @Test func theLongestTermThatAppliesCounts() throws {
         let longer = Self.term.replacing("\"years\":5", with: "\"years\":10").replacing(",\"ACCU\"", with: "")
         let source = edition(with: [Self.term, longer])
-        #expect(EditionProof(source: source, base: base).defects() == [])
+        #expect(EditionValidator(source: source, base: base).defects() == [])
         let catalogue = base.adding(try source.load())
         let event = ("event_date", Value.day(Day(year: 2020, month: 2, day: 29)))
         func end(_ fields: [(String, Value)], of kind: String = "CR-2") throws -> String? {
-            catalogue.newest.storageEnd(of: kind, try values(fields), received: EditionProofTests.day)?.text
+            catalogue.newest.storageEnd(of: kind, try values(fields), received: EditionValidatorTests.day)?.text
         }
         #expect(try end([("status", .text("ACCU")), event]) == "2025-02-28")
         #expect(try end([("status", .text("SUSP")), event]) == "2030-02-28")
@@ -69,17 +69,17 @@ import Testing
         let wrong = Self.term.replacing(mistake.text, with: mistake.other)
         #expect(wrong != Self.term)
         let source = edition(with: [Self.term, wrong])
-        let found = EditionProof(source: source, base: base).defects()
+        let found = EditionValidator(source: source, base: base).defects()
         #expect(found.count == 1, "\(found.map(\.sentence))")
         #expect(found.first?.file == Self.file && found.first?.place == "line 3", "\(found.map(\.sentence))")
         #expect(found.first?.reason.contains(mistake.words) == true, "\(found.map(\.sentence))")
-        #expect(throws: Never.self) { try EditionProof(source: source, base: base).requireSound() }
+        #expect(throws: Never.self) { try EditionValidator(source: source, base: base).requireSound() }
         #expect(try source.load().storage.terms.isEmpty)
     }
 
     @Test func anUnknownMemberIsReported() throws {
         let source = edition(with: [Self.term.replacing("\"if\"", with: "\"iff\"")])
-        let found = EditionProof(source: source, base: base).defects()
+        let found = EditionValidator(source: source, base: base).defects()
         #expect(found.map(\.file) == [Self.file] && found.first?.reason == "there is no member iff here")
     }
 }

@@ -177,7 +177,7 @@ struct PublicationTests {
     }
 
     @Test func anOfficerGetsOneJournalEntryADayForEachPerson() {
-        let looks = PublishedLooks()
+        let looks = PublicListReads()
         let (one, two) = (SubjectNumber(1), SubjectNumber(2))
         #expect(looks.missing([one], by: "a", on: Self.today) == [one])
         looks.add([one], by: "a", on: Self.today)

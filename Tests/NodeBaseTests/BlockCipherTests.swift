@@ -30,7 +30,7 @@ struct BlockCipherTests {
         let keys = document.blocks.compactMap { tree.leafKey($0.leaf) }
         func ciphers(of entry: DocumentEntry) throws -> [Sealing.Cipher?] {
             try zip(entry.blocks, keys).map { block, key in
-                let place = SealingPlace(
+                let place = SealingContext(
                     recordHigh: entry.bound.high, recordLow: entry.bound.low, author: author.number, slot: block.slot)
                 let packed = try Sealing.open(block.sealed, key: key, leaf: block.leaf, salt: 1, at: place)
                 return try Sealing.Cipher.allCases.first {

@@ -26,7 +26,7 @@ struct IntakeStreamTests {
         private let state = Mutex(State())
         private let refusal: SubmitOutcome?
         private let record: Records.RecordView?
-        private let contradiction: [Refutation]
+        private let contradiction: [ReferenceContradiction]
         private let registered: Set<String>?
 
         /// - Parameters:
@@ -35,7 +35,8 @@ struct IntakeStreamTests {
         ///   - contradiction: problems of every document that refers to another record.
         ///   - registered: ids of documents that were registered earlier, or nil for all documents.
         init(
-            refusal: SubmitOutcome? = nil, record: Records.RecordView? = nil, contradiction: [Refutation] = [],
+            refusal: SubmitOutcome? = nil, record: Records.RecordView? = nil,
+            contradiction: [ReferenceContradiction] = [],
             registered: Set<String>? = nil
         ) {
             self.refusal = refusal
@@ -100,7 +101,7 @@ struct IntakeStreamTests {
             .refused([])
         }
 
-        func refuted(_ documents: [CheckedDocument]) async throws(NodeError) -> [[Refutation]] {
+        func refuted(_ documents: [CheckedDocument]) async throws(NodeError) -> [[ReferenceContradiction]] {
             state.withLock { $0.durableAtComparison = $0.durable }
             return documents.map { _ in contradiction }
         }
@@ -269,7 +270,7 @@ struct IntakeStreamTests {
     /// The record to which the card refers was cancelled after the first upload.
     @Test func aReferringCardSentAgainIsARepeatAlthoughItsReferenceNoLongerHolds() async throws {
         let problem = Problem(refusal: "V403", field: "start_ref")
-        let store = Store(contradiction: [Refutation(problem)], registered: ["old"])
+        let store = Store(contradiction: [ReferenceContradiction(problem)], registered: ["old"])
         let outcomes = try await upload(
             [referringCard("new"), card("a"), referringCard("old"), card("b")], to: store)
         #expect(
@@ -279,7 +280,7 @@ struct IntakeStreamTests {
 
     @Test func aFileWithTheNumberOfAWrongCardIsRegisteredWithAWarning() async throws {
         var problem = Problem(refusal: "V403", field: "start_ref")
-        let store = Store(contradiction: [Refutation(problem, isByNumber: true)], registered: [])
+        let store = Store(contradiction: [ReferenceContradiction(problem, isByNumber: true)], registered: [])
         let outcomes = try await upload([referringCard("new"), card("a")], to: store)
         #expect(outcomes.map(Self.number) == ["1", "2"])
         guard case .registered(_, let warnings)? = outcomes.first else {

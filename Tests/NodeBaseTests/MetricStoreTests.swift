@@ -7,7 +7,7 @@ import Testing
 struct MetricStoreTests {
     /// Reading the journal of a month can take longer than the pause between two requests for the metrics.
     @Test func nobodyWaitsWhileLooksAreCounted() {
-        let watch = LookWatch()
+        let watch = AuditedReadWatch()
         let first = watch.officers(counting: {
             #expect(watch.officers(counting: { 9 }) == nil, "there is no number yet")
             return 3

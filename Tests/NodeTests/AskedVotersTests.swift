@@ -5,7 +5,7 @@ import Testing
 
 /// Answers of the last known voters to a node that somebody wants to recover.
 struct AskedVotersTests {
-    private static func node(voters: [UInt64] = [1, 2, 3], generation: UInt32 = 0) -> NodeRemains {
+    private static func node(voters: [UInt64] = [1, 2, 3], generation: UInt32 = 0) -> StoppedNodeSummary {
         var node = RecoveryPlanTests.centre("centre-3", 3, terms: [1, 1], voters: voters, generation: generation)
         node.centre?.members = [1, 2, 3].map {
             .init(number: $0, name: "centre-\($0)", address: "10.0.0.\($0):7510")

@@ -212,7 +212,7 @@ struct BadPeerTests {
             .init(
                 previous: previous,
                 entries: [RaftEntry(index: previous.index.next, term: Term(term), payload: .proposal([1]))],
-                commit: previous.index.next, told: 0))
+                commit: previous.index.next, acknowledged: 0))
     }
 
     @Test func messagesFromAnUnknownNumberChangeNothing() async throws {
@@ -223,17 +223,17 @@ struct BadPeerTests {
         let digest = Digest.of([1])
         try await centre.expectRefusal(
             of: [
-                Self.raft(term: before.term + 3, .askVote(last: last, transfer: true)),
-                Self.raft(term: before.term + 3, .askPreVote(last: last)),
+                Self.raft(term: before.term + 3, .requestVote(last: last, transfer: true)),
+                Self.raft(term: before.term + 3, .requestPreVote(last: last)),
                 Self.raft(term: before.term + 3, Self.append(at: 1, term: 1)),
-                Self.raft(term: before.term + 3, .heartbeat(.init(commit: 3, told: 0, round: 1))),
-                Self.raft(term: before.term + 3, .standNow),
+                Self.raft(term: before.term + 3, .heartbeat(.init(commit: 3, acknowledged: 0, round: 1))),
+                Self.raft(term: before.term + 3, .timeoutNow),
                 Self.raft(term: before.term, .staleTerm),
                 .peer(.keys(number: 1, KeyringCopy(secrets: [.init(name: "authority", bytes: [1])]))),
                 .peer(.keysWanted), .peer(.copyWanted(digest: digest, offset: 0)),
                 .peer(
                     .copyOffered(
-                        StoreCopy(
+                        StoreSnapshot(
                             head: SnapshotHead(mark: last, membership: Membership(voters: [9])), bytes: 1,
                             digest: digest))),
             ], from: stranger)
@@ -279,7 +279,7 @@ struct BadPeerTests {
                 Self.raft(from: number, term: 1 << 50, Self.append(at: 1, term: 1 << 50)),
                 Self.raft(from: number, term: term, .appended(match: LogIndex(1 << 40))),
                 Self.raft(from: number, term: term, Self.append(at: 1, term: term)),
-                Self.raft(from: number, term: term, .heartbeat(.init(commit: 1, told: 0, round: 1))),
+                Self.raft(from: number, term: term, .heartbeat(.init(commit: 1, acknowledged: 0, round: 1))),
             ], from: identity)
         // Old and repeated messages are normal in Raft. They are ignored and not counted as refused.
         let line = try await centre.dial(identity)

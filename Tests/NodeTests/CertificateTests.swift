@@ -132,10 +132,10 @@ struct CertificateTests {
 
     @Test func aCertificateThatHasEndedIsToldFromAWrongClock() {
         let life = CertificateLife(signed: 1_800_000_000, end: 1_810_000_000)
-        let wrongClock = LapsedCentre("centre-1", life, centreMilliseconds: 1_805_000_000_000)
+        let wrongClock = InvalidCentreCertificate("centre-1", life, centreMilliseconds: 1_805_000_000_000)
         #expect(wrongClock.sentence.contains("valid by the centre's clock"))
         for milliseconds in [0, 1_811_000_000_000] as [UInt64] {
-            let ended = LapsedCentre("centre-1", life, centreMilliseconds: milliseconds)
+            let ended = InvalidCentreCertificate("centre-1", life, centreMilliseconds: milliseconds)
             #expect(ended.sentence.contains("centre-1 is not valid") && ended.sentence.contains("esep cert renew"))
             #expect(ended.sentence.contains(Day(milliseconds: life.end * 1_000).text))
         }

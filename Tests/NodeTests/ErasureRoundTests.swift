@@ -228,7 +228,7 @@ struct UnfoundSearchTests {
         person.name = PartyIdentity.Name(surname: "Әбенова", name: "Әсел", patronymic: "")
         person.birthDay = Day(text: "1985-07-07")
         person.documentNumbers = ["N12345678"]
-        let searches = SoughtPersons([person])
+        let searches = AuditedPersonMatcher([person])
         for terms in [
             "iin 850707100017", "name ӘБЕНОВА Әсел 1985-07-07", "850707100017 2026/00000012",
             "name Әбенова  1985-07-07", "name    N12345678", "name Серікова Динара  N 12345678",
@@ -240,15 +240,15 @@ struct UnfoundSearchTests {
         ] {
             #expect(!searches.isNamed(in: terms), "\(terms)")
         }
-        #expect(!SoughtPersons([]).isNamed(in: "name Әбенова Әсел"))
+        #expect(!AuditedPersonMatcher([]).isNamed(in: "name Әбенова Әсел"))
     }
 
     @Test func aSearchByTwoWordsWithTheSameSoundNamesTheirBearer() {
         var person = PartyIdentity(slot: 0, isEntity: false)
         person.name = PartyIdentity.Name(surname: "Ахметов", name: "Ахмет", patronymic: "Болатұлы")
-        #expect(SoughtPersons([person]).isNamed(in: "name Ахметов Ахмет"))
-        #expect(!SoughtPersons([person]).isNamed(in: "name Ахметов Ерлан"))
-        #expect(!SoughtPersons([person]).isNamed(in: "name Ахметов  1985-07-07"))
+        #expect(AuditedPersonMatcher([person]).isNamed(in: "name Ахметов Ахмет"))
+        #expect(!AuditedPersonMatcher([person]).isNamed(in: "name Ахметов Ерлан"))
+        #expect(!AuditedPersonMatcher([person]).isNamed(in: "name Ахметов  1985-07-07"))
     }
 
     @Test(arguments: [
@@ -262,7 +262,7 @@ struct UnfoundSearchTests {
     func namesAreComparedAsTheSearchForPersonsDoes(surname: String, name: String, terms: String, isNamed: Bool) {
         var person = PartyIdentity(slot: 1, isEntity: false)
         person.name = PartyIdentity.Name(surname: surname, name: name, patronymic: "")
-        #expect(SoughtPersons([person]).isNamed(in: terms) == isNamed)
+        #expect(AuditedPersonMatcher([person]).isNamed(in: terms) == isNamed)
     }
 }
 

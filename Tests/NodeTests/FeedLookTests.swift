@@ -14,7 +14,7 @@ import Testing
 /// The feed as a look at personal data.
 @Suite(.timeLimit(.minutes(5)))
 struct FeedLookTests {
-    private final class Lines: SignInJournal {
+    private final class Lines: SignInAuditLog {
         let lines = Mutex<[String]>([])
         let isFull: Bool
 
@@ -28,7 +28,7 @@ struct FeedLookTests {
 
     @Test func noPageLeavesWithoutALineThatNamesOfficerAndDatabase() async throws {
         let lines = Lines()
-        let journal = FeedJournal(lines)
+        let journal = FeedAuditLog(lines)
         let (first, second) = (Caller(officer: "a", basis: "order 1", purpose: "study"), Caller(officer: "b"))
         let pages: [(database: String, isFirst: Bool, caller: Caller, minute: UInt64)] = [
             ("x", true, first, 0), ("x", false, first, 1), ("y", false, first, 1), ("x", false, second, 1),
@@ -41,7 +41,7 @@ struct FeedLookTests {
         let expected = [usual, "a | order 1 | database y: study", "b | none given | database x", usual, usual]
         #expect(lines.lines.withLock { $0 } == expected)
 
-        let full = FeedJournal(Lines(isFull: true))
+        let full = FeedAuditLog(Lines(isFull: true))
         for isFirst in [true, false] {
             await #expect(throws: NodeError.self) { try await full.note("x", isFirstPage: isFirst, first, at: 0) }
         }

@@ -26,7 +26,7 @@ struct FullDiskBesideTurnsTests {
         let look = AccessEntry(officer: "officer", action: "person.find", subjects: [], position: 0, block: nil)
         node.executor.run {
             _ = node.look([look])
-            node.failBeside(.full(file: "store.sqlite"))
+            node.failOutsideTurn(.full(file: "store.sqlite"))
         }
         try await centre.until("the entry is committed") {
             let published = node.published
@@ -41,7 +41,7 @@ struct FullDiskBesideTurnsTests {
         let node = try #require(centre.node as? CentreService).node
         _ = node.change { .change($0, [.addLearner(2)]) }
         try await centre.until("the leader has a follower") { !node.published.followers.isEmpty }
-        node.failBeside(.full(file: "raft"))
+        node.failOutsideTurn(.full(file: "raft"))
         let failure = await #expect(throws: StopSignal.Fatal.self) { try await centre.close() }
         #expect(failure?.description.contains("Start it again: that works even while the disk is full") == true)
     }
@@ -83,7 +83,7 @@ struct FullDiskBesideTurnsTests {
         node.executor.run {
             node.give(.submit(Ticket(first), Array(repeating: draft, count: TerritoryLimits.turnDrafts)))
             node.give(.submit(Ticket(second), [draft]))
-            node.failBeside(.full(file: "store.sqlite"))
+            node.failOutsideTurn(.full(file: "store.sqlite"))
         }
         try await centre.until("both submissions are answered") { node.submissions.count == 0 }
         try await territory.stop()

@@ -61,21 +61,21 @@ struct LookTests {
                 "\(line.act) keeps \(written)")
         }
 
-        let own = try await node.journal(JournalFilter(officer: "aliya", limit: 9), caller: officer)
+        let own = try await node.journal(AuditLogFilter(officer: "aliya", limit: 9), caller: officer)
         #expect(own.map(\.records) == [[number]])
         #expect(own.first?.basis == "case 39-7" && own.first?.purpose == "an appeal")
         try await centre.until("the centre's journal finds the read by the person's number") {
-            let found = try await centre.node.journal(JournalFilter(iin: "850707100017", limit: 9), caller: officer)
+            let found = try await centre.node.journal(AuditLogFilter(iin: "850707100017", limit: 9), caller: officer)
             return found.contains { $0.officer == "aliya" && $0.records == [number] && $0.basis == "case 39-7" }
         }
 
         let writer = Caller(officer: "marat", basis: "case 39-8", purpose: "an answer")
         let service = try #require(node as? TerritoryService)
         _ = try await service.ownJournal.shown(try service.found(number, writer), as: "letter.show", writer)
-        let opened = try await node.journal(JournalFilter(officer: "marat", limit: 9), caller: officer)
+        let opened = try await node.journal(AuditLogFilter(officer: "marat", limit: 9), caller: officer)
         #expect(opened.map(\.records) == [[number]], "a letter shows the record")
         try await centre.until("the centre's journal finds the letter by the person's number") {
-            let found = try await centre.node.journal(JournalFilter(iin: "850707100017", limit: 9), caller: officer)
+            let found = try await centre.node.journal(AuditLogFilter(iin: "850707100017", limit: 9), caller: officer)
             return found.contains { $0.action == "letter.show" && $0.records == [number] }
         }
         try await territory.stop()

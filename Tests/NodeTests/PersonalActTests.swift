@@ -168,7 +168,7 @@ struct PersonalActTests {
         let call = ServiceCall(.showPersonal, names: ["matter": String(blocked.matter)], caller: caller)
         let status = try PersonalMatterAnswer(json: await office.service.ask(call))
         #expect(status.kinds == (isShown ? ["WN-1: 1"] : nil) && status.accounts == (isShown ? ["3 WANTED: 1"] : nil))
-        let search = JournalFilter(iin: Self.iin, limit: 100)
+        let search = AuditLogFilter(iin: Self.iin, limit: 100)
         func isCardNamed(to caller: Caller) async throws -> Bool {
             try await office.service.journal(search, caller: caller).contains { $0.records == [card] }
         }

@@ -200,7 +200,7 @@ struct ProofTests {
         #expect(try await node.nodeStatus().warnings.contains { $0.contains("countersigns no more heads") })
         try await centre.until("the journal names the refusal") {
             let lines = try await centre.node.journal(
-                JournalFilter(action: HeadAction.refused, limit: 9), caller: Caller(officer: "auditor"))
+                AuditLogFilter(action: TreeHeadAction.refused, limit: 9), caller: Caller(officer: "auditor"))
             return lines.count == 1
         }
         try await territory.stop()
@@ -211,7 +211,7 @@ struct ProofTests {
         var forged = try #require(EntryProof(first.proof)).head
         forged.size = 3
         let entry = try service.acts.access(
-            HeadAction.signed, [], at: forged.size, terms: forged.text, Caller(officer: ""))
+            TreeHeadAction.signed, [], at: forged.size, terms: forged.text, Caller(officer: ""))
         _ = try await service.acts.commit([.access(entry)])
         #expect(try SignedHeads(store: service.store).compare(limit: 9).contradicted == forged)
         let error = await #expect(throws: NodeError.self) { try await service.heads.sign() }
@@ -241,7 +241,7 @@ struct ProofTests {
             try centre.authority.signature(over: $0)
         }
         let entry = try service.acts.access(
-            HeadAction.signed, [], at: other.size, terms: other.text, Caller(officer: ""))
+            TreeHeadAction.signed, [], at: other.size, terms: other.text, Caller(officer: ""))
         _ = try await service.acts.commit([.access(entry)])
         #expect(try await service.heads.answer(question, from: "KZ-39").isEmpty)
         _ = try await service.heads.sign()

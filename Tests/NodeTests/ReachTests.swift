@@ -165,7 +165,7 @@ struct ReachTests {
         func looks(
             _ node: any RunningNode, _ reach: Caller.Reach = .nation, basis: String? = nil, to: Day? = nil
         ) async throws -> [String] {
-            let filter = JournalFilter(action: "record.show", basis: basis, to: to, limit: 9)
+            let filter = AuditLogFilter(action: "record.show", basis: basis, to: to, limit: 9)
             return try await node.journal(filter, caller: Self.caller(reach)).map { "\($0.officer) \($0.basis)" }
         }
         let (aliya, marat) = ("officer:aliya none given", "officer:marat none given")
@@ -189,10 +189,10 @@ struct ReachTests {
         let cluster = try await Cluster()
         for _ in 1...51 { _ = try await cluster.node.record(cluster.number, caller: Self.caller(.nation)) }
         _ = try await cluster.node.record(cluster.number, caller: Self.caller(.nation, "marat"))
-        let filter = JournalFilter(action: "record.show", limit: 3)
+        let filter = AuditLogFilter(action: "record.show", limit: 3)
         for node in [cluster.node, cluster.centre.node] {
             try await cluster.centre.until("all looks are known") {
-                try await node.journal(JournalFilter(action: "record.show", limit: 99), caller: Self.caller(.nation))
+                try await node.journal(AuditLogFilter(action: "record.show", limit: 99), caller: Self.caller(.nation))
                     .count == 52
             }
             let lines = try await node.journal(filter, caller: Self.caller(.nation))

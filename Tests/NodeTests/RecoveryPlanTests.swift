@@ -7,8 +7,10 @@ import Testing
 
 /// Plan for the recovery of a centre that has lost its quorum.
 struct RecoveryPlanTests {
-    static func author(_ number: UInt32, _ place: String, last: UInt64, logged: UInt64? = nil) -> NodeRemains.Author {
-        NodeRemains.Author(
+    static func author(_ number: UInt32, _ place: String, last: UInt64, logged: UInt64? = nil)
+        -> StoppedNodeSummary.Author
+    {
+        StoppedNodeSummary.Author(
             number: number, role: place == "centre" ? "centre" : "territory", place: place,
             name: "\(place.lowercased())-1", frontier: last, digest: "d\(last)", logged: logged ?? last)
     }
@@ -16,33 +18,33 @@ struct RecoveryPlanTests {
     /// Returns the remains of a centre's node. Its log begins at entry 1 and has one entry for each of `terms`.
     static func centre(
         _ name: String, _ number: UInt32, terms: [UInt64], applied: UInt64 = 0, voters: [UInt64] = [1, 2, 3],
-        generation: UInt32 = 0, authors: [NodeRemains.Author] = [author(4, "KZ-75", last: 10)],
-        lines: [UInt64: NodeRemains.Line] = [:]
-    ) -> NodeRemains {
-        var runs = [NodeRemains.Run(index: 0, term: 0)]
+        generation: UInt32 = 0, authors: [StoppedNodeSummary.Author] = [author(4, "KZ-75", last: 10)],
+        lines: [UInt64: StoppedNodeSummary.Line] = [:]
+    ) -> StoppedNodeSummary {
+        var runs = [StoppedNodeSummary.Run(index: 0, term: 0)]
         for (place, term) in terms.enumerated() where runs.last?.term != term {
             runs.append(.init(index: UInt64(place) + 1, term: term))
         }
         let tail = terms.enumerated().map { place, term in
             let index = UInt64(place) + 1
             return lines[index]
-                ?? NodeRemains.Line(
+                ?? StoppedNodeSummary.Line(
                     index: index, term: term, what: "entries of author 4", author: 4, first: index, last: index)
         }
-        return NodeRemains(
+        return StoppedNodeSummary(
             cluster: "c", name: name, number: number, place: "centre", directory: "/\(name)", address: "h:1",
-            centre: NodeRemains.Centre(
+            centre: StoppedNodeSummary.Centre(
                 generation: generation, term: terms.last ?? 0, base: 0, last: UInt64(terms.count),
                 lastTerm: terms.last ?? 0, applied: applied, voters: voters, outgoing: [], learners: [],
                 highest: voters.max() ?? 0, terms: runs, authors: authors, tail: tail),
             territory: nil)
     }
 
-    static func territory(_ place: String, _ number: UInt32, last: UInt64, told: UInt64) -> NodeRemains {
-        NodeRemains(
+    static func territory(_ place: String, _ number: UInt32, last: UInt64, told: UInt64) -> StoppedNodeSummary {
+        StoppedNodeSummary(
             cluster: "c", name: "\(place.lowercased())-1", number: number, place: place, directory: "/\(place)",
             address: "", centre: nil,
-            territory: NodeRemains.Territory(
+            territory: StoppedNodeSummary.Territory(
                 last: last, digest: "d\(last)", told: told, toldDigest: "d\(told)", generation: 0,
                 entries: (1...last).map { .init(index: $0, what: "register", confirmed: $0 <= told ? "2026/1" : nil) }))
     }
@@ -94,9 +96,9 @@ struct RecoveryPlanTests {
     }
 
     @Test func thePlanListsEachLostEntryAndWhetherATerritorySendsItAgain() throws {
-        let own = NodeRemains.Line(
+        let own = StoppedNodeSummary.Line(
             index: 4, term: 1, what: "journal: person.find by operator", author: nil, first: nil, last: nil)
-        let unseated = NodeRemains.Line(
+        let unseated = StoppedNodeSummary.Line(
             index: 5, term: 1, what: "entries 1 to 1 of author 5", author: 5, first: 1, last: 1)
         let chosen = Self.centre("centre-2", 2, terms: [1, 1, 2], voters: [1, 2, 3, 6, 7])
         let other = Self.centre(
@@ -122,7 +124,7 @@ struct RecoveryPlanTests {
     }
 
     @Test func theSummaryOfATerritoryIsWrittenWithoutAPlanAndServesAPlanElsewhere() async throws {
-        func answer(_ summaries: [NodeRemains]) async throws(NodeError) -> RecoveryAnswer {
+        func answer(_ summaries: [StoppedNodeSummary]) async throws(NodeError) -> RecoveryAnswer {
             try await LocalNodeFactory(logger: Logger(label: "test")).planRecovery(
                 RecoveryOptions(directories: [], summaries: summaries, going: nil, secretFile: nil, isWhole: false))
         }

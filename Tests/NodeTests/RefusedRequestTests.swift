@@ -256,7 +256,7 @@ struct RefusedRequestTests {
         }
         #expect(error?.field == "basis")
         let found = try await service.journal(
-            JournalFilter(action: CentreJournal.namingActs, limit: 9), caller: Caller(officer: "auditor"))
+            AuditLogFilter(action: CentreAuditLog.namingActs, limit: 9), caller: Caller(officer: "auditor"))
         #expect(found.map(\.basis) == [named])
         try await centre.close()
     }

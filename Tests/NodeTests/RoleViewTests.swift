@@ -113,7 +113,7 @@ struct RoleViewTests {
     }
 
     @Test func anAuditorReadsNoTypedReasonAndNoCaseNumberAtEitherNode() async throws {
-        let listed = LookGround.ownRequest.labels.kk
+        let listed = AuditedReadGround.ownRequest.labels.kk
         let provisional = try #require(try await nodes.node.records(RecordFilter(limit: 9)).records.first?.provisional)
         for node in [nodes.node, nodes.service] as [any RunningNode] {
             func ask(

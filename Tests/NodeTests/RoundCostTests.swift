@@ -101,7 +101,9 @@ struct RoundCostTests {
         try await nodes.untilAccountsAreDerived()
         let (centre, territory) = (nodes.service, nodes.node)
         // Earlier days are compared only for a busy officer, so the officer must be busy at both sizes.
-        for _ in 0..<LookCounts.usual { try await territory.ownJournal.write("record.show", "", at: 0, Self.officer) }
+        for _ in 0..<AuditedReadCounts.usual {
+            try await territory.ownJournal.write("record.show", "", at: 0, Self.officer)
+        }
         var costs: [String: [Int64]] = [:]
         for places in [0..<10, 10..<100] {
             try await grow(nodes, by: places)

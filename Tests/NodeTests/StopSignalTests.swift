@@ -46,7 +46,7 @@ struct StopSignalTests {
         await withCheckedContinuation { (failed: CheckedContinuation<Void, Never>) in
             service.node.executor.run {
                 service.stopping.stop()
-                service.node.failBeside(.failedSync(file: "raft"))
+                service.node.failOutsideTurn(.failedSync(file: "raft"))
                 failed.resume()
             }
         }

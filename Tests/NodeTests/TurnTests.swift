@@ -16,7 +16,7 @@ import Wire
 /// Turns of a node and calls from outside, which share one actor.
 struct TurnTests {
     /// Actor whose turns always cause another input. Its mailbox is never empty before a call of `end`.
-    private actor Busy: TurnTaking {
+    private actor Busy: EventLoopActor {
         nonisolated let executor = TurnExecutor(label: "test.turns")
         nonisolated var unownedExecutor: UnownedSerialExecutor { executor.asUnownedSerialExecutor() }
         nonisolated let mailbox = Mailbox<Int>()

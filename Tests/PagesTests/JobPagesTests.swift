@@ -233,7 +233,7 @@ struct JobPagesTests {
         let page = try await officer.text(ProceedingPage(), visit)
         let form = try #require(page.split(separator: "<form").first { $0.contains("action=\"/en/disclose\"") })
         for (name, value) in Self.reasons.merging(["iin": Self.iin, "for": Self.claim], uniquingKeysWith: { $1 }) {
-            #expect(form.contains(LookForm.hidden(name, value).text), "\(name)")
+            #expect(form.contains(AuditedReadForm.hidden(name, value).text), "\(name)")
         }
     }
 }

@@ -67,11 +67,11 @@ struct RefusalTests {
         let page = ProblemText.page(received, in: language).text
         #expect(page.contains(words[language]) && !page.contains("Sentence") && !page.contains("esep x"))
         let visit = try CardDesk().visit("persons")
-        #expect(LookProblem(received, visit) == LookProblem("", words[.kk]))
+        #expect(AuditedReadProblem(received, visit) == AuditedReadProblem("", words[.kk]))
         var ground = received
         let text = Labels(en: "consent_ref", kk: "consent_ref", ru: "consent_ref")
         ground.words = ProblemWords(text, remedy: text)
-        #expect(!LookProblem(ground, visit).text.contains("consent_ref"))
+        #expect(!AuditedReadProblem(ground, visit).text.contains("consent_ref"))
         for code in ["busy", "no-line", "timed-out"] {
             let known = ProblemAnswer(code: code, status: 503, title: "", detail: "Sentence")
             #expect(!ProblemText.page(known, in: language).text.contains("Sentence"))

@@ -62,7 +62,7 @@ extension ProcessTests {
             }
             #expect(centre.log.contains("a Raft snapshot needs"))
             // This time is long enough for another attempt to make a copy.
-            let end = ContinuousClock.now + CopyOffers.pause + .seconds(2)
+            let end = ContinuousClock.now + SnapshotOffers.pause + .seconds(2)
             let territory = try #require(cluster.territories["KZ-75"])
             // More cards could fill the rest of the disk.
             func register(seed: Int) throws {

@@ -74,7 +74,7 @@ struct SurvivingKeys {
     private func opens(
         _ block: SealedBlock, of record: RecordID, by author: AuthorNumber, _ salts: [UInt64]
     ) -> Bool {
-        let place = SealingPlace(
+        let place = SealingContext(
             recordHigh: record.high, recordLow: record.low, author: author.number, slot: block.slot)
         return secrets.contains { secret in
             (0...KeyTree.depth).contains { depth in

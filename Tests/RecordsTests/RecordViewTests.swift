@@ -119,7 +119,7 @@ struct RecordViewTests {
         #expect(Set(view[1]?.distinctValues ?? []) == [.text("A"), .text("Z")])
     }
 
-    @Test func aBlockThatOpensLaterAddsItsValues() {
+    @Test func aBlockThatIsDecryptedLaterAddsItsValues() {
         var state = RecordState()
         let source = opening.source
         state.apply(source, clear: [opening.writes[1]], opened: [])
@@ -129,7 +129,7 @@ struct RecordViewTests {
         #expect(state.sources.count == 1)
     }
 
-    @Test func digestsOfUnsealedFieldsDoNotDependOnOpenedBlocks() {
+    @Test func digestsOfPlaintextFieldsDoNotDependOnDecryptedBlocks() {
         var whole = RecordState()
         whole.apply(opening.source, clear: [opening.writes[1]], opened: [opening.writes[0]])
         var clearOnly = RecordState()

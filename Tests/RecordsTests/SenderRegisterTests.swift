@@ -71,7 +71,7 @@ import Testing
         return successions
     }
 
-    @Test func theLastSuccessorTakesTheRegionsOfAllBodiesBeforeIt() {
+    @Test func theLastSuccessorTakesTheRegionsOfAllOfficesBeforeIt() {
         let successions = Self.successions([("KZ-39", "KZ-10"), ("KZ-10", "KZ-62")])
         #expect(successions.regions(of: "KZ-62") == ["KZ-39", "KZ-10"])
         #expect(successions.regions(of: "KZ-10") == [])
@@ -89,7 +89,7 @@ import Testing
         #expect(!Self.successions([("A", "B"), ("B", "A")]).hasSucceeded("C", to: "A"))
     }
 
-    @Test func onlyCardsFromBeforeTheDayInTheDecisionComeFromAnEarlierRegister() {
+    @Test func onlyCardsFromBeforeTheDayInTheDecisionComeFromALegacyRegister() {
         let (old, new) = (Day(year: 2025, month: 12, day: 31), Day(year: 2026, month: 1, day: 1))
         let register = Self.register([Self.registered(nil), .earlierRegister(sender: "P", until: new)])
         #expect(register.earlierDay(old, of: "P") == old)

@@ -40,7 +40,7 @@ import Testing
         }
     }
 
-    @Test func keysThatAreOlderThanTheDataAreNamed() throws {
+    @Test func aRestoreWarnsOfKeysOlderThanTheData() throws {
         #expect(try bench.restore(.position(10)).choice.lacks == [])
         let lacks = try bench.restore().choice.lacks
         #expect(lacks.count == 1 && lacks[0].contains("older than the data"), "\(lacks)")
@@ -129,7 +129,7 @@ import Testing
         #expect(refusal { _ = try bench.restore() }.contains("\(path) is no backup of keys"))
     }
 
-    @Test func anInterruptedClaimDoesNotCloseTheFolder() throws {
+    @Test func anInterruptedClaimLeavesTheFolderUsable() throws {
         let path = bench.scratch.path("claimed")
         try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: false)
         try TestFile.write([1], to: path + "/esep-backups.json.new")

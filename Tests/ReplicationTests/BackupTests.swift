@@ -64,7 +64,7 @@ import Testing
         #expect(try bench.folder.content().backups.map(\.position) == [5])
     }
 
-    @Test func theNewestDataThatOldKeysOpenStay() throws {
+    @Test func pruningKeepsTheNewestBackupThatOldKeysDecrypt() throws {
         for position in 1...5 {
             try bench.backUp(store.path, position: UInt64(position), moment: 1_800_000_000_000 + UInt64(position))
         }

@@ -23,7 +23,7 @@ struct CentreAddressTests {
         name: "kz-75-1", role: .territory, place: "KZ-75", cluster: "", author: 4, seat: 1, listen: nil, http: nil,
         centre: ["a:1"])
 
-    @Test func newsOfTheCentreIsStoredLaterIfTheFileCouldNotBeWritten() throws {
+    @Test func centreUpdatesAreSavedLaterAfterAFailedWrite() throws {
         let folder = try TemporaryFolder()
         let directory = NodeDirectory(folder.path("kz-75-1"))
         try directory.create()

@@ -14,9 +14,9 @@ struct MessageOrderTests {
         let start = LogPosition(index: 7, term: 3)
         let entries = [RaftEntry(index: 8, term: 3, payload: .proposal([1]))]
         for entries in [entries, []] {
-            let append = RaftMessage.Append(previous: start, entries: entries, commit: 7, told: 7)
+            let append = RaftMessage.Append(previous: start, entries: entries, commit: 7, acknowledged: 7)
             #expect(message(.append(append)).priority == .data)
         }
-        #expect(message(.heartbeat(.init(commit: 7, told: 7, round: 1))).priority == .control)
+        #expect(message(.heartbeat(.init(commit: 7, acknowledged: 7, round: 1))).priority == .control)
     }
 }

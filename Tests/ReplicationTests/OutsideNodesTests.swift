@@ -15,7 +15,7 @@ struct OutsideNodesTests {
         #expect(!nodes.withholdsVotes)
     }
 
-    @Test func aVoterThatHasHeardALeaderGoesOnWithElections() {
+    @Test func aVoterThatHasSeenALeaderKeepsVoting() {
         let nodes = OutsideNodes()
         nodes.heard(leader: true)
         #expect(nodes.beginJudging(recovered))

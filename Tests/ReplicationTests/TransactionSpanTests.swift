@@ -32,7 +32,7 @@ import Testing
         #expect(taken(backlog) == CentreTurnLimits.appliedBytes / 50_000)
     }
 
-    @Test func anAwaitedActEndsItBeforeTheNextBatchAndAnAuditedReadDoesNot() {
+    @Test func anAwaitedActEndsTheTransactionButAnAuditedReadDoesNot() {
         #expect(taken([.batch, .unawaited, .batch, .awaited, .unawaited, .awaited] + backlog) == 6)
     }
 
@@ -40,15 +40,15 @@ import Testing
         #expect(taken(Array(repeating: .awaited, count: 30)) { $0 + 2 } == 3)
     }
 
-    @Test func nothingFollowsASeating() {
+    @Test func aSeatAssignmentEndsTheTransaction() {
         #expect(taken([.batch, .awaited, .seating, .awaited]) == 3)
     }
 
-    @Test func aWaitingReadEndsItAtTheIndexThatTheReadNeeds() {
+    @Test func aWaitingReadEndsTheTransactionAtItsReadIndex() {
         #expect(taken(backlog, Demands(awaitedIndex: 4)) == 4)
     }
 
-    @Test func aWaitingThreadOrALongLogLetsOneBatchPass() {
+    @Test func aWaitingThreadOrALongWALLimitsTheTransactionToOneBatch() {
         #expect(taken(backlog, Demands(isStoreAwaited: true)) == 1)
         #expect(taken([.unawaited, .unawaited] + backlog, Demands(isRestartDue: true)) == 3)
     }

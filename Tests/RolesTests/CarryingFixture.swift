@@ -35,7 +35,7 @@ struct CarryingBench {
         var state = Territory.genesis(of: Self.seat)
         if let copy {
             let end = Self.end(of: copy)
-            var log = FormerProgress(
+            var log = LogCopyProgress(
                 author: Self.other, seat: 1, held: end.index, digest: end.digest, local: end.index, goal: 0, told: 0)
             log.kind = .partner
             state.formers = [log]
@@ -177,7 +177,7 @@ struct CarryingBench {
             inbox.append(.copyRead(session, first: first, entries: Array(entries)))
         case .readCopy(.numbers(_, let last)):
             let report = ReceivedNumbers(author: last.author.number, through: last.index, items: [], isLast: true)
-            inbox.append(.toldRead(session, [report]))
+            inbox.append(.receivedNumbersRead(session, [report]))
         case .restartProcess: restarts += 1
         default: break
         }

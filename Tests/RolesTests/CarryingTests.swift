@@ -123,7 +123,7 @@ struct CarryingTests {
     }
 
     @Test(arguments: [["x"], ["x", "y"], ["x", "y", "z", "w"]])
-    func aCopyOfAnotherBranchIsSetAsideFromTheFirstDifference(branch: [String]) throws {
+    func aCopyOfAnotherBranchIsQuarantinedFromTheFirstDifference(branch: [String]) throws {
         let other = CarryingBench.log(["a", "b"] + branch)
         var bench = try CarryingBench(copy: log)
         bench.archive(other)
@@ -133,7 +133,7 @@ struct CarryingTests {
         #expect(bench.frontiers == [EntryIndex(other.count), 1])
     }
 
-    @Test func theRestOfAnEndedLogIsSetAside() throws {
+    @Test func theRestOfAnEndedLogIsQuarantined() throws {
         var bench = try CarryingBench(copy: log)
         bench.archive(Array(log[..<2]))
         bench.endOther()

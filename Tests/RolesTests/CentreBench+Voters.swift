@@ -12,11 +12,11 @@ extension CentreBench {
                 let body: RaftMessage.Body
                 var term = message.term
                 switch message.body {
-                case .askPreVote: (term, body) = (term.next, .preVote(granted: true))
-                case .askVote: body = .vote(granted: true)
+                case .requestPreVote: (term, body) = (term.next, .preVote(granted: true))
+                case .requestVote: body = .vote(granted: true)
                 case .append(let append):
                     body = .appended(match: append.entries.last?.index ?? append.previous.index)
-                case .heartbeat(let heartbeat): body = .heartbeatHeard(round: heartbeat.round)
+                case .heartbeat(let heartbeat): body = .heartbeatResponse(round: heartbeat.round)
                 default: return nil
                 }
                 return .peer(RaftMessage(from: 2, to: 1, term: term, body: body))
@@ -40,7 +40,7 @@ extension CentreBench {
     mutating func loseLead(after held: LogPosition) {
         let term = centre.standing.term.next
         let theirs = RaftEntry(index: held.index.next, term: term, payload: .proposal([]))
-        let append = RaftMessage.Append(previous: held, entries: [theirs], commit: held.index, told: held.index)
+        let append = RaftMessage.Append(previous: held, entries: [theirs], commit: held.index, acknowledged: held.index)
         immediateEffects = []
         give(.peer(RaftMessage(from: 2, to: 1, term: term, body: .append(append))))
         #expect(centre.replica.lastMark == theirs.mark)

@@ -14,7 +14,7 @@ struct CentreBundleTests {
         return bench
     }
 
-    private func outcomes(_ bench: CentreBench, _ ticket: UInt64) -> [CarriedOutcome] {
+    private func outcomes(_ bench: CentreBench, _ ticket: UInt64) -> [BundledBatchOutcome] {
         bench.effectsAfterCommit.compactMap { effect in
             if case .carried(Ticket(ticket), let outcome) = effect { outcome } else { nil }
         }
@@ -24,7 +24,7 @@ struct CentreBundleTests {
         bench.give(.carried(Ticket(ticket), batch, previous: previous, downlinkTaken: 0))
     }
 
-    @Test func aBatchFromABundleIsProposedLikeOneFromALine() throws {
+    @Test func aBatchFromABundleIsProposedLikeOneFromAConnection() throws {
         var bench = try leading()
         bench.appliesAtOnce = false
         var chain = genesis
@@ -47,7 +47,7 @@ struct CentreBundleTests {
         #expect(bench.isClosed(session))
     }
 
-    @Test func entriesFromTheLineAreNotAppliedAgainFromABundle() throws {
+    @Test func entriesFromTheConnectionAreNotAppliedAgainFromABundle() throws {
         var bench = try leading()
         let session = Session(1)
         bench.link(session)
@@ -79,7 +79,7 @@ struct CentreBundleTests {
         return seat
     }
 
-    @Test func aReceiptAnswersAsALineWouldWithoutAPass() {
+    @Test func aReceiptHasTheOnlineResponseButNoSessionToken() {
         func answer(_ seat: CentreSeat) -> UplinkMessage? {
             CentreSeats.answer(toBundleOf: seat.author, among: [seat], wallMilliseconds: 0)
         }

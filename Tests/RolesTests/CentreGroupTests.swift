@@ -55,7 +55,7 @@ struct CentreGroupTests {
         #expect(bench.centre.isLeader && outcomes(bench) == [.indefinite])
     }
 
-    @Test func aCentreLeadsOnWhileALongMessageDelaysTheAnswers() throws {
+    @Test func aLeaderStaysWhileALongMessageDelaysResponses() throws {
         var bench = try CentreBench(voters: [1, 2, 3])
         bench.lead()
         let standing = bench.centre.standing
@@ -71,21 +71,23 @@ struct CentreGroupTests {
         bench.give(.change(Ticket(6), [.remove(2)]))
         let term = bench.centre.standing.term
         let message = RaftMessage(
-            from: 2, to: 1, term: Term(term.number + 5), body: .heartbeat(.init(commit: 0, told: 0, round: 1)))
+            from: 2, to: 1, term: Term(term.number + 5), body: .heartbeat(.init(commit: 0, acknowledged: 0, round: 1)))
         bench.give(.peer(message))
         #expect(refusals(bench) == [2] && bench.centre.refusedMessages == 1)
         #expect(bench.centre.isLeader && bench.centre.standing.term == term)
     }
 
-    @Test func anUnknownMemberIsHeardOnlyWithoutALeader() throws {
+    @Test func messagesOfAnUnknownMemberAreAcceptedOnlyWithoutALeader() throws {
         var bench = try leading()
         let term = bench.centre.standing.term
         // With `transfer`, the request passes the check that protects a leader.
         let last = LogPosition(index: 90, term: 9)
         bench.give(
-            .peer(RaftMessage(from: 7, to: 1, term: Term(9), body: .askVote(last: last, transfer: true))))
+            .peer(RaftMessage(from: 7, to: 1, term: Term(9), body: .requestVote(last: last, transfer: true))))
         bench.give(
-            .peer(RaftMessage(from: 7, to: 1, term: Term(9), body: .heartbeat(.init(commit: 0, told: 0, round: 1)))))
+            .peer(
+                RaftMessage(
+                    from: 7, to: 1, term: Term(9), body: .heartbeat(.init(commit: 0, acknowledged: 0, round: 1)))))
         #expect(refusals(bench) == [7, 7] && bench.centre.refusedMessages == 2)
         #expect(bench.centre.isLeader && bench.centre.standing.term == term)
         // Without a leader, the unknown member may have been added while this node was offline.
@@ -93,7 +95,7 @@ struct CentreGroupTests {
         #expect(!silent.centre.isUnknown(7) && bench.centre.isUnknown(7) && !bench.centre.isUnknown(1))
     }
 
-    @Test func theLogIsCutAfterApplyingButKeptWhileACopyIsSent() throws {
+    @Test func theLogIsCompactedAfterApplyingButKeptWhileASnapshotIsSent() throws {
         var bench = try leading(logStep: 1)
         bench.give(.holdLog(true))
         let held = bench.centre.applied
@@ -145,7 +147,8 @@ struct CentreGroupTests {
             for _ in 0..<count {
                 let last = bench.centre.replica.lastMark
                 let next = RaftEntry(index: last.index.next, term: last.term, payload: .proposal([]))
-                let append = RaftMessage.Append(previous: last, entries: [next], commit: next.index, told: last.index)
+                let append = RaftMessage.Append(
+                    previous: last, entries: [next], commit: next.index, acknowledged: last.index)
                 bench.give(.tick, .peer(RaftMessage(from: 2, to: 1, term: last.term, body: .append(append))))
             }
         }
@@ -159,7 +162,7 @@ struct CentreGroupTests {
     }
 
     /// Regression: a snapshot of an earlier term, or of another node, was useless when its follower had installed it.
-    @Test func theLogIsKeptFromTheOldestCopyOn() throws {
+    @Test func theLogIsKeptFromTheOldestSnapshotOn() throws {
         var bench = try leading(logStep: 1)
         func change(_ numbers: Range<UInt64>) {
             for number in numbers { bench.give(.change(Ticket(number), [.addLearner(ReplicaID(number))])) }
@@ -180,13 +183,13 @@ struct CentreGroupTests {
     }
 
     /// Regression: a centre that led again had compacted the log behind a snapshot that a follower was still fetching.
-    @Test func theLogIsKeptForACopyThroughALostLead() throws {
+    @Test func theLogIsKeptForASnapshotAfterLosingLeadership() throws {
         var bench = try leading(logStep: 1)
         bench.give(.change(Ticket(5), [.addLearner(2)]))
         bench.give(.holdLog(true))
         let held = bench.centre.applied
         let term = Term(bench.centre.standing.term.number + 1)
-        let heartbeat = RaftMessage.Body.heartbeat(.init(commit: 0, told: 0, round: 1))
+        let heartbeat = RaftMessage.Body.heartbeat(.init(commit: 0, acknowledged: 0, round: 1))
         bench.give(.peer(RaftMessage(from: 2, to: 1, term: term, body: heartbeat)))
         #expect(!bench.centre.isLeader)
         for _ in 0..<200 where !bench.centre.isLeader { bench.give(.tick) }
@@ -207,7 +210,7 @@ struct CentreGroupTests {
     }
 
     /// The mark of the first snapshot is so old that it no longer counts.
-    @Test(arguments: [false, true]) func theLogIsKeptForTheNewestCopy(isInANewLead: Bool) throws {
+    @Test(arguments: [false, true]) func theLogIsKeptForTheNewestSnapshot(isInANewLead: Bool) throws {
         var bench = try CentreBench(voters: [1, 2, 3], logStep: 1)
         func act(_ number: Int) {
             let seen = AccessEntry(officer: "root@socket", action: "look", subjects: [], position: 1, block: nil)

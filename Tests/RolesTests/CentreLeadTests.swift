@@ -52,7 +52,7 @@ struct CentreLeadTests {
         var bench = try CentreBench(voters: [1, 2, 3])
         bench.appliesAtOnce = false
         let entry = RaftEntry(index: 1, term: 1, payload: .proposal([1]))
-        let append = RaftMessage.Append(previous: .zero, entries: [entry], commit: 0, told: 0)
+        let append = RaftMessage.Append(previous: .zero, entries: [entry], commit: 0, acknowledged: 0)
         bench.give(.peer(RaftMessage(from: 2, to: 1, term: 1, body: .append(append))))
         for _ in 0..<200 where !bench.centre.isLeader {
             bench.give(.tick)

@@ -41,7 +41,7 @@ import Wire
         }
     }
 
-    @Test func theLineWithTheLowestShareGoesFirst() throws {
+    @Test func theConnectionWithTheLowestShareGoesFirst() throws {
         var bench = try bench(lines: 3)
         var chains = bench.seats.map { LogChain.genesis(cluster: CentreBench.cluster, author: $0.author.number) }
         bench.appliesAtOnce = false
@@ -136,7 +136,7 @@ import Wire
             let entry = RaftEntry(
                 index: LogIndex(number), term: 1, payload: .proposal([UInt8](repeating: 1, count: bytes)))
             let append = RaftMessage.Append(
-                previous: previous, entries: [entry], commit: previous.index, told: previous.index)
+                previous: previous, entries: [entry], commit: previous.index, acknowledged: previous.index)
             return .peer(RaftMessage(from: 2, to: 1, term: 1, body: .append(append)))
         }
         #expect(step([entry(1)]) == 0)
@@ -170,7 +170,7 @@ import Wire
         #expect(!turn.immediateEffects.contains { if case .committed = $0 { true } else { false } })
     }
 
-    @Test func manyLinesShareTheCentresMemory() throws {
+    @Test func manyConnectionsShareTheCentresMemory() throws {
         let bench = try bench(lines: 8)
         let windows = (1...8).flatMap { number in
             bench.sent(Session(UInt64(number))).compactMap { message -> UInt32? in

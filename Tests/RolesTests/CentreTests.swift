@@ -197,7 +197,7 @@ struct CentreTests {
         #expect(bench.frontiers(session).last == 24)
     }
 
-    @Test func theLogIsCutAfterApplying() throws {
+    @Test func theLogIsCompactedAfterApplying() throws {
         var bench = try leading()
         bench.link(session)
         var chain = genesis

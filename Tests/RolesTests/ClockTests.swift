@@ -20,7 +20,7 @@ struct ClockTests {
         _ = bench.run(.linkUp(Session(1)))
         let welcome = Welcome(
             frontier: Frontier(author: 4, index: 0, digest: Territory.genesis(of: TerritoryBench.seat).digest),
-            pass: [UInt8](repeating: 9, count: UplinkLimits.passBytes), wallMilliseconds: centre,
+            pass: [UInt8](repeating: 9, count: UplinkLimits.sessionTokenBytes), wallMilliseconds: centre,
             windowBytes: UplinkLimits.windowBytes, downlinkLast: 0)
         let turn = bench.run(.received(Session(1), .welcome(welcome)))
         return (bench, turn)
@@ -68,7 +68,7 @@ struct ClockTests {
         #expect(year1 == nil && year2 == 2026)
     }
 
-    @Test func aJumpAfterAConfirmationStaysAFaultWhenTheLineCloses() {
+    @Test func aJumpAfterAConfirmationStaysAFaultWhenTheConnectionCloses() {
         var (bench, _) = welcomed(ahead: 2 * Self.day)
         _ = bench.run(.clockTrusted)
         let centre = bench.moment.wallMilliseconds - 2 * Self.day
@@ -79,7 +79,7 @@ struct ClockTests {
         #expect(year1 == nil)
     }
 
-    @Test func numbersAreAssignedAgainAfterTheCentresClockIsCorrectedOnTheOpenLine() {
+    @Test func numbersAreAssignedAgainAfterTheCentresClockIsCorrectedOnTheOpenConnection() {
         var (bench, _) = welcomed(ahead: 2 * Self.day)
         let year1 = year("a", &bench)
         let right = UplinkMessage.keepAlive(wallMilliseconds: bench.moment.wallMilliseconds, backlog: 0)
@@ -91,7 +91,7 @@ struct ClockTests {
     }
 
     /// The centre's certificate seems to have expired, so no connection opens. Only the time arrives.
-    @Test func noNumberIsAssignedIfTheCentreShowsWithoutALineThatTheClockIsAYearAhead() {
+    @Test func noNumberIsAssignedIfTheCentreShowsWithoutAConnectionThatTheClockIsAYearAhead() {
         var bench = TerritoryBench()
         let year1 = year("a", &bench)
         let centre = bench.moment.wallMilliseconds
@@ -113,7 +113,7 @@ struct ClockTests {
         #expect(year3 == 2026)
     }
 
-    @Test func withoutALineOnlyAClockFarAfterTheLastEntryNeedsConfirmation() {
+    @Test func withoutAConnectionOnlyAClockFarAfterTheLastEntryNeedsConfirmation() {
         var bench = TerritoryBench()
         let year4 = year("a", &bench)
         #expect(year4 == 2026)
@@ -132,7 +132,7 @@ struct ClockTests {
     }
 
     /// While a virtual machine is paused, its monotonic clock stands still. The wall clock is set right afterwards.
-    @Test func aMachineThatPausedForDaysWithoutALineStillRegisters() {
+    @Test func aMachineThatPausedForDaysWithoutAConnectionStillRegisters() {
         var (bench, _) = welcomed()
         _ = bench.run(.linkDown(Session(1)))
         bench.moment.wallMilliseconds += 3 * Self.day
@@ -146,7 +146,7 @@ struct ClockTests {
         #expect(year2 == nil)
     }
 
-    @Test func aClockThatWasAheadOfTheCentresStaysRefusedWithoutTheLine() {
+    @Test func aClockThatWasAheadOfTheCentresStaysRefusedWithoutTheConnection() {
         var (bench, _) = welcomed(ahead: 2 * Self.day)
         _ = bench.run(.linkDown(Session(1)))
         _ = bench.run(.tick)

@@ -42,7 +42,7 @@ import Wire
         #expect(bench.log.count == 2, "the start entry is first: \(bench.log.map(\.entry.body))")
     }
 
-    @Test func aNodeWithoutALineAssignsNumbers() {
+    @Test func anOfflineNodeAssignsNumbers() {
         var (bench, _) = started(.unconfirmed)
         #expect(isSettled(bench.run(.called(.failed))))
         #expect(bench.role.unavailability == nil)
@@ -52,7 +52,7 @@ import Wire
         #expect(isSettled(bench.run(.linkDown(Session(1)))))
         #expect(bench.role.unavailability == nil)
         (bench, _) = started(.unconfirmed)
-        bench.moment.steadyMilliseconds += TerritoryLimits.firstWordMilliseconds - 1_000
+        bench.moment.steadyMilliseconds += TerritoryLimits.startupWaitMilliseconds - 1_000
         #expect(!isSettled(bench.run(.tick)))
         bench.moment.steadyMilliseconds += 1_000
         let turn = bench.run(.tick)
@@ -68,7 +68,7 @@ import Wire
         #expect(bench.submit(Bench.draft("a")) == [.unavailable(.readOnly("older"))])
     }
 
-    @Test func copiedFilesAssignNoNumbersWithOrWithoutALine() {
+    @Test func copiedFilesAssignNoNumbersOnlineOrOffline() {
         var (bench, turn) = started(.copied)
         #expect(isSettled(turn), "the start check is complete: no numbers")
         _ = bench.run(.called(.failed))

@@ -198,7 +198,7 @@ private struct Voters {
         let rejection = BatchRejection(batch: 5, author: CentreBench.territory, first: 1, last: 1, reason: "bug")
         let log = RejectionLog([LoggedRejection(index: 9, rejection: rejection)])
         var append = RaftMessage.Append(
-            previous: LogPosition(index: received, term: 1), entries: [], commit: 20, told: 0)
+            previous: LogPosition(index: received, term: 1), entries: [], commit: 20, acknowledged: 0)
         let sent = log.limitingCommit(of: RaftMessage(from: 1, to: 2, term: 1, body: .append(append)))
         append.commit = commit
         #expect(sent.body == .append(append))

@@ -26,10 +26,10 @@ struct FullDiskTests {
     }
 
     private func requestsMove(_ turn: TerritoryTurn) -> Bool {
-        turn.immediateEffects.contains { if case .moveAside = $0 { true } else { false } }
+        turn.immediateEffects.contains { if case .moveQuarantined = $0 { true } else { false } }
     }
 
-    @Test func entriesThatWereSetAsideAreMovedOnceThereIsSpace() throws {
+    @Test func entriesThatWereQuarantinedAreMovedOnceThereIsSpace() throws {
         var (bench, entry) = try moving()
         let start = bench.run(.space(false), .started(nonceSalt: 1, software: "test"))
         #expect(start.storesNothing && !requestsMove(start))

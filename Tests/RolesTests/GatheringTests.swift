@@ -108,9 +108,11 @@ import Wire
         let recovered = RecoveryNotice(generation: 1, author: 4, frontier: 5, downlink: 3, own: 7)
         let turn = bench.run(.received(Session(1), .recovered(recovered)))
         #expect(
-            turn.effectsAfterCommit.contains { if case .readTold(Session(1), after: 5) = $0 { true } else { false } })
+            turn.effectsAfterCommit.contains {
+                if case .readReceivedNumbers(Session(1), after: 5) = $0 { true } else { false }
+            })
         let told = ReceivedNumbers(author: 4, through: 8, items: [[1]], isLast: true)
-        let sent = bench.run(.toldRead(Session(1), [told]))
+        let sent = bench.run(.receivedNumbersRead(Session(1), [told]))
         #expect(
             sent.effectsAfterCommit.contains { if case .send(Session(1), .told(told)) = $0 { true } else { false } })
     }

@@ -83,7 +83,7 @@ struct GroupLevelTests {
     }
 
     /// A change and a level upgrade in one turn must not add a member that does not support the new level.
-    @Test func aChangeAndARaiseInOneTurnRespectEachOther() throws {
+    @Test func aMembershipChangeDuringALevelUpgradeAddsNoOutdatedMember() throws {
         var adding = try CentreBench(level: .fourth)
         adding.give(.tick)
         adding.give([.greeted(2, .fourth), .change(Ticket(1), [.addLearner(2)]), .tick])

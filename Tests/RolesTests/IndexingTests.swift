@@ -65,7 +65,7 @@ struct IndexingTests {
     private func voterAfterLostLeader() throws -> CentreBench {
         var bench = try CentreBench(voters: [1, 2, 3], hasIndex: false)
         let entry = RaftEntry(index: 1, term: 1, payload: .nothing)
-        let append = RaftMessage.Append(previous: .zero, entries: [entry], commit: 0, told: 0)
+        let append = RaftMessage.Append(previous: .zero, entries: [entry], commit: 0, acknowledged: 0)
         bench.give(.peer(RaftMessage(from: 2, to: 1, term: 1, body: .append(append))))
         bench.give(.tick)
         bench.give(.unreachable(2))
@@ -80,7 +80,7 @@ struct IndexingTests {
     }
 
     /// It could apply nothing for hours.
-    @Test func aVoterWithoutIndexLetsOthersStandFirst() throws {
+    @Test func aVoterWithoutIndexLetsOthersCampaignFirst() throws {
         var bench = try voterAfterLostLeader()
         let ticks = ticksUntilCandidacy(&bench)
         #expect(ticks == 10 * ReplicaLimits().electionTicks)
@@ -95,7 +95,7 @@ struct IndexingTests {
 
     @Test func aVoterWithoutIndexDoesNotWaitForACandidateWithAShorterLog() throws {
         var bench = try voterAfterLostLeader()
-        bench.give(.peer(RaftMessage(from: 3, to: 1, term: 1, body: .askPreVote(last: .zero))))
+        bench.give(.peer(RaftMessage(from: 3, to: 1, term: 1, body: .requestPreVote(last: .zero))))
         let ticks = ticksUntilCandidacy(&bench)
         #expect(ticks == 1)
     }

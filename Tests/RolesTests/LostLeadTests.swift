@@ -38,7 +38,7 @@ struct LostLeadTests {
         for ticket in 11...14 as ClosedRange<UInt64> { #expect(isIndefinite(bench, ticket), "\(ticket)") }
     }
 
-    @Test func actsOfTheNextLeadDoNotWaitForLostEntries() throws {
+    @Test func actsOfTheNextTermDoNotWaitForLostEntries() throws {
         var bench = try leading()
         let before = bench.centre.replica.lastMark
         for tickets in [11...11, 12...12, 13...14, 15...18] as [ClosedRange<UInt64>] {
@@ -57,7 +57,7 @@ struct LostLeadTests {
         for ticket in 11...18 as ClosedRange<UInt64> { #expect(isIndefinite(bench, ticket), "\(ticket)") }
     }
 
-    @Test func aTerritoryWithLostBatchesIsAdmittedInTheNextLead() throws {
+    @Test func aTerritoryWithLostBatchesIsAdmittedInTheNextTerm() throws {
         var bench = try leading()
         bench.link(Session(1))
         bench.answerAsSecond()
@@ -98,7 +98,7 @@ struct LostLeadTests {
 
     @Test func aReadIsRefusedIfAnotherNodeLeads() throws {
         var bench = try CentreBench(voters: [1, 2, 3])
-        let heartbeat = RaftMessage.Heartbeat(commit: 0, told: 0, round: 0)
+        let heartbeat = RaftMessage.Heartbeat(commit: 0, acknowledged: 0, round: 0)
         bench.give(.read(Ticket(3)))
         #expect(bench.readable(Ticket(3)).isEmpty)
         bench.give(.peer(RaftMessage(from: 2, to: 1, term: 1, body: .heartbeat(heartbeat))))
@@ -121,7 +121,7 @@ struct LostLeadTests {
         var bench = try CentreBench()
         bench.give(.tick)
         bench.link(Session(1))
-        let heartbeat = RaftMessage.Heartbeat(commit: 0, told: 0, round: 0)
+        let heartbeat = RaftMessage.Heartbeat(commit: 0, acknowledged: 0, round: 0)
         let dropped: [CentreInput] = [
             .tick, .unreachable(2), .reachable(2), .greeted(2, .first), .linkDown(Session(9)),
             .clockHeard(2, wallMilliseconds: bench.moment.wallMilliseconds),
@@ -131,7 +131,7 @@ struct LostLeadTests {
         let kept: [CentreInput] = [.stored(3), .linkDown(Session(1))]
         for (inputs, wait) in [(dropped, false), (kept, true)] {
             for input in inputs {
-                let waits = bench.centre.takeWithoutSpace(input, at: bench.moment)
+                let waits = bench.centre.handleWhileDiskFull(input, at: bench.moment)
                 #expect(waits == wait, "\(input)")
             }
         }

@@ -50,7 +50,7 @@ import Wire
         expectRefusal(&bench, naming: words)
     }
 
-    @Test func aPartnerWithAFullDiskIsNamedAndPairsAgainWithSpace() {
+    @Test func aPartnerWithAFullDiskIsReportedAndPairsAgainWithSpace() {
         var bench = PartnerBench.paired()
         let ticket = bench.submit(TerritoryBench.draft("a"), at: 0)
         let stored = bench.nodes[1].role.state
@@ -66,7 +66,7 @@ import Wire
         #expect(bench.phases == [.paired, .paired] && bench.areCopiesWhole)
     }
 
-    @Test func aWrongClockOfThePartnerIsNamedAndMovesNoYear() {
+    @Test func aPartnersWrongClockIsReportedAndDoesNotChangeTheYear() {
         var bench = PartnerBench.paired()
         bench.nodes[1].clockLead = 380 * 86_400_000
         #expect(bench.outcome(of: TerritoryBench.draft("a"), at: 1)?.shownEntry != nil)

@@ -59,7 +59,7 @@ struct PartnerBench {
     static func state(of place: Int, seats: Int = 2) -> TerritoryState {
         var state = Territory.genesis(of: seat(place))
         state.formers = (0..<seats).filter { $0 != place }.map(seat).map { other in
-            var log = FormerProgress(
+            var log = LogCopyProgress(
                 author: other.author, seat: other.seat, held: 0, digest: Territory.genesis(of: other).digest, local: 0,
                 goal: 0, told: 0)
             (log.kind, log.name, log.key) = (.partner, "kz-75-\(other.seat)", key(of: other.author))

@@ -52,7 +52,7 @@ import Wire
         #expect(bench.outcome(of: draft("a"), at: 1)?.shownEntry?.author == AuthorNumber(4))
     }
 
-    @Test func aDocumentOfThePartnerThatCannotBeOpenedIsNotCalledDifferent() {
+    @Test func aDocumentOfThePartnerThatCannotBeDecryptedIsNotCalledDifferent() {
         var bench = PartnerBench.paired()
         _ = bench.outcome(of: draft("a"), at: 0)
         bench.nodes[1].index[TerritoryBench.id("a")]?.content = nil
@@ -134,7 +134,7 @@ import Wire
         #expect(copies.map(\.document.opening) == [given[0][0], given[0][0]], "both entries join one record")
     }
 
-    @Test func aLinkThatFailsEveryFewSecondsWritesFewJournalEntries() {
+    @Test func aLinkThatFailsEveryFewSecondsWritesFewAuditEntries() {
         var bench = PartnerBench.paired()
         for _ in 0..<75 {
             bench.isCut = true

@@ -22,7 +22,7 @@ struct QuorumEvidenceTests {
         #expect(verdict(false) { $0.recovery = nil } == .giveWay)
     }
 
-    @Test func aLeadThatOutlivedTheRecoveryMakesItVoid() {
+    @Test func aTermThatOutlivedTheRecoveryMakesItVoid() {
         let next = QuorumEvidence.Entry(milliseconds: 101 * Self.hour, isStart: false)
         for hasQuorum in [true, false] { #expect(verdict(hasQuorum) { $0.after = next } == .voidRecovery) }
         #expect(verdict(true) { $0.leads = true } == .voidRecovery)

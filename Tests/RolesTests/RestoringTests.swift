@@ -99,7 +99,7 @@ import Wire
         var state = Territory.genesis(of: TerritoryBench.seat)
         let author = AuthorNumber(2)
         state.formers = [
-            FormerProgress(author: author, seat: 1, held: 3, digest: state.digest, local: 5, goal: 3, told: 5)
+            LogCopyProgress(author: author, seat: 1, held: 3, digest: state.digest, local: 5, goal: 3, told: 5)
         ]
         state.awaitsDownlink = true
         var bench = TerritoryBench(state: state)
@@ -114,7 +114,7 @@ import Wire
         (state.aside, state.mustRebuildIndex) = (3, true)
         var bench = TerritoryBench(state: state)
         func moves(_ turn: TerritoryTurn) -> Bool {
-            turn.immediateEffects.contains { if case .moveAside = $0 { true } else { false } }
+            turn.immediateEffects.contains { if case .moveQuarantined = $0 { true } else { false } }
         }
         bench.moment.steadyMilliseconds += 60_000
         let (before, after) = (bench.run(.tick), bench.run(.started(nonceSalt: 5, software: "1")))
@@ -212,7 +212,7 @@ struct RestoreStory {
             LogChain.digest(after: $0, $1)
         }
         state.formers = [
-            FormerProgress(
+            LogCopyProgress(
                 author: Self.old.author, seat: 1, held: UInt64(told), digest: chain, local: copy.role.state.last,
                 goal: UInt64(centre.count), told: UInt64(centre.count))
         ]
@@ -317,7 +317,7 @@ struct RestoreStory {
         let frontier = Frontier(
             author: Self.new.author.number, index: 0, digest: Territory.genesis(of: Self.new).digest)
         let welcome = Welcome(
-            frontier: frontier, pass: [UInt8](repeating: 9, count: UplinkLimits.passBytes), wallMilliseconds: 5,
+            frontier: frontier, pass: [UInt8](repeating: 9, count: UplinkLimits.sessionTokenBytes), wallMilliseconds: 5,
             windowBytes: UplinkLimits.windowBytes, downlinkLast: 0)
         guard let turn = run([.received(session, .welcome(welcome))]) else { return nil }
         if let ask = ask(in: turn) { return ask }
@@ -368,7 +368,7 @@ struct RestoreStory {
 
     private mutating func move(after turn: TerritoryTurn) {
         var turn = turn
-        while turn.immediateEffects.contains(where: { if case .moveAside = $0 { true } else { false } }) {
+        while turn.immediateEffects.contains(where: { if case .moveQuarantined = $0 { true } else { false } }) {
             let rows = aside.indices.filter { !aside[$0].isMoved }.prefix(1 + dice.below(4))
             var rebase = Rebase(
                 places: Dictionary(

@@ -43,7 +43,7 @@ struct SeatClaimTests {
             || bench.immediateEffects.contains { if case .reseat = $0 { true } else { false } }
     }
 
-    @Test(arguments: [false, true]) func aCopyIsFencedAndTheLivingSessionStays(bySeatRequest: Bool) throws {
+    @Test(arguments: [false, true]) func aCloneIsFencedAndTheLiveSessionStays(bySeatRequest: Bool) throws {
         var bench = try claimed(bySeatRequest: bySeatRequest)
         bench.now += 2_500
         keepAlive(&bench)
@@ -51,7 +51,7 @@ struct SeatClaimTests {
         #expect(!bench.isClosed(open) && bench.centre.contacts[CentreBench.territory]?.isConnected == true)
     }
 
-    @Test(arguments: [false, true]) func aNodeThatLostItsLineWaitsUntilThatIsSilent(bySeatRequest: Bool) throws {
+    @Test(arguments: [false, true]) func aReconnectingNodeWaitsUntilItsOldSessionIsSilent(bySeatRequest: Bool) throws {
         var bench = try claimed(bySeatRequest: bySeatRequest)
         bench.now += UplinkLimits.deadMilliseconds - 501
         bench.give(.tick)
@@ -61,7 +61,8 @@ struct SeatClaimTests {
         #expect(isGranted(bench) && bench.isClosed(open) && !bench.isClosed(claiming))
     }
 
-    @Test(arguments: [false, true]) func aLateKeepAliveOfItsOwnFormerLineFencesNoNode(bySeatRequest: Bool) throws {
+    @Test(arguments: [false, true]) func aLateKeepAliveOfItsOwnFormerConnectionFencesNoNode(bySeatRequest: Bool) throws
+    {
         var bench = try claimed(bySeatRequest: bySeatRequest)
         bench.now += 100
         keepAlive(&bench)

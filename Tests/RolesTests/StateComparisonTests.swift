@@ -16,13 +16,13 @@ struct StateComparisonTests {
         return comparison.finding(among: Self.voters)
     }
 
-    @Test func equalVotersAreNotNamedAlsoIfOneIsBehind() {
+    @Test func equalVotersAreNotReportedEvenIfOneLags() {
         #expect(finding([1: [(16, 5), (32, 6)], 2: [(16, 5), (32, 6)], 3: [(16, 5)]]) == nil)
         #expect(finding([1: [(16, 5)]]) == nil)
         #expect(finding([:]) == nil)
     }
 
-    @Test func theVoterThatDiffersFromMostTakesACopy() {
+    @Test func theVoterThatDiffersFromMostTakesASnapshot() {
         #expect(finding([1: [(16, 5)], 2: [(16, 9)], 3: [(16, 5)]]) == .strays([2], at: 16))
         // Voter 2 is offline, and the others agree. A learner is compared, too, but its answer does not count.
         #expect(finding([1: [(16, 5)], 3: [(16, 5)], 4: [(16, 7)]]) == .strays([4], at: 16))
@@ -37,7 +37,7 @@ struct StateComparisonTests {
         #expect(late == .strays([2], at: 16))
     }
 
-    @Test func aVoterWithANewCopyIsEqualAgain() {
+    @Test func aVoterWithANewSnapshotIsEqualAgain() {
         var comparison = StateComparison()
         for index in [16, 32] as [UInt64] {
             for voter in Self.voters {

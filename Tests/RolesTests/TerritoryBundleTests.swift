@@ -65,7 +65,7 @@ struct TerritoryBundleTests {
     @Test func aReceiptsDownlinkWaitsUntilTheFormerLogsAreWhole() {
         var state = Territory.genesis(of: Bench.seat)
         state.formers = [
-            FormerProgress(
+            LogCopyProgress(
                 author: AuthorNumber(2), seat: 1, held: 0, digest: state.digest, local: 5, goal: 5, told: 5)
         ]
         var bench = Bench(state: state)
@@ -92,7 +92,7 @@ struct TerritoryBundleTests {
         var state = Territory.genesis(of: Bench.seat)
         state.awaitsDownlink = true
         state.formers = [
-            FormerProgress(author: AuthorNumber(2), seat: 1, held: 0, digest: start, local: 0, goal: 3, told: 3)
+            LogCopyProgress(author: AuthorNumber(2), seat: 1, held: 0, digest: start, local: 0, goal: 3, told: 3)
         ]
         var bench = Bench(state: state)
         let welcome = Welcome(
@@ -121,7 +121,7 @@ struct TerritoryBundleTests {
         state.awaitsDownlink = true
         let goal: EntryIndex = byBatch ? 1 : 0
         state.formers = [
-            FormerProgress(
+            LogCopyProgress(
                 author: AuthorNumber(2), seat: 1, held: 0, digest: start, local: 1 - goal, goal: goal, told: goal)
         ]
         let welcome = Welcome(
@@ -141,11 +141,11 @@ struct TerritoryBundleTests {
     }
 
     @Test func onlyALogThatCannotContinueRequestsASeat() {
-        func requests(_ trust: DirectoryTrust, fence: String? = nil, isCloned: Bool = false) -> CarriedRequests {
+        func requests(_ trust: DirectoryTrust, fence: String? = nil, isCloned: Bool = false) -> ParsedBundleRequests {
             var state = Territory.genesis(of: Bench.seat)
             (state.fence, state.isCloned) = (fence, isCloned)
             let all = BundleRequests(seat: Bench.seat, state: state, trust: trust, told: 0)
-            return CarriedRequests(all.messages(seed: Secret(), wallMilliseconds: 0))
+            return ParsedBundleRequests(all.messages(seed: Secret(), wallMilliseconds: 0))
         }
         #expect(requests(.confirmed).reseat == nil && requests(.unconfirmed).reseat == nil)
         #expect(requests(.copied).reseat != nil && requests(.copied).hello != nil)
@@ -166,7 +166,7 @@ struct TerritoryBundleTests {
 
     /// The connection has sent fewer items than the receipt contained. The centre refuses an acknowledgement of items
     /// that it has not sent.
-    @Test func aLineGetsAcknowledgementsOnlyForItemsThatItSent() {
+    @Test func aConnectionGetsAcknowledgementsOnlyForItemsThatItSent() {
         var bench = Bench()
         _ = bench.submit(Bench.draft("a"), Bench.draft("b"))
         let session = Session(1)

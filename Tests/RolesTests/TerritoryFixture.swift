@@ -56,7 +56,7 @@ struct TerritoryBench {
         let begin = Territory.genesis(of: Self.seat).digest
         let welcome = Welcome(
             frontier: frontier ?? Frontier(author: 4, index: 0, digest: begin),
-            pass: [UInt8](repeating: 9, count: UplinkLimits.passBytes), wallMilliseconds: 5,
+            pass: [UInt8](repeating: 9, count: UplinkLimits.sessionTokenBytes), wallMilliseconds: 5,
             windowBytes: UplinkLimits.windowBytes, downlinkLast: 0)
         let turn = run(.received(session, .welcome(welcome)))
         guard turn.effectsAfterCommit.contains(where: { if case .readDigest = $0 { true } else { false } }) else {

@@ -22,12 +22,12 @@ import Wire
         #expect(hello.digest == bench.role.state.digest)
     }
 
-    @Test func thePassIsStoredBeforeAnyBatchIsSent() {
+    @Test func theSessionTokenIsStoredBeforeAnyBatchIsSent() {
         var bench = Bench()
         _ = bench.submit(Bench.draft("a"))
         let turn = bench.connect(session)
         let welcomed = bench.role.state
-        #expect(welcomed.pass == [UInt8](repeating: 9, count: UplinkLimits.passBytes))
+        #expect(welcomed.pass == [UInt8](repeating: 9, count: UplinkLimits.sessionTokenBytes))
         #expect(turn.effectsAfterCommit.contains { if case .readLog(session, 1, _) = $0 { true } else { false } })
     }
 
@@ -88,7 +88,7 @@ import Wire
         let begin = Territory.genesis(of: Bench.seat).digest
         let welcome = Welcome(
             frontier: Frontier(author: 4, index: 1, digest: LogChain.digest(after: begin, bench.log[0].bytes)),
-            pass: [UInt8](repeating: 9, count: UplinkLimits.passBytes), wallMilliseconds: 5,
+            pass: [UInt8](repeating: 9, count: UplinkLimits.sessionTokenBytes), wallMilliseconds: 5,
             windowBytes: UplinkLimits.windowBytes, downlinkLast: 1)
         let downlink = Downlink(first: 1, items: [receipt(first: 1, [11])])
         _ = bench.run(.linkUp(session))
@@ -147,7 +147,7 @@ import Wire
         #expect(down.immediateEffects.contains { if case .dial = $0 { true } else { false } })
     }
 
-    @Test func aNodeWithoutALineContinuesToRegister() {
+    @Test func anOfflineNodeContinuesToRegister() {
         var bench = Bench()
         for _ in 0..<5 { #expect(!bench.run(.called(.failed)).immediateEffects.isEmpty) }
         #expect(bench.submit(Bench.draft("a")).count == 1)

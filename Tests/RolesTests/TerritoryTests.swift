@@ -64,7 +64,7 @@ import Wire
         #expect(document.record == Bench.id("a"))
     }
 
-    @Test func aCorrectionOfNobodysRecordIsRefused() {
+    @Test func aCorrectionOfAnUnknownRecordIsRefused() {
         var bench = Bench()
         #expect(bench.submit(Bench.draft("b", act: .correct, of: "a")) == [.refused(code: "V011", field: "supersedes")])
         _ = bench.submit(Bench.draft("a"))
@@ -73,7 +73,7 @@ import Wire
                 == [.refused(code: "V011", field: "form_code")])
     }
 
-    @Test func theStartEntryPrecedesEntriesSealedUnderItsSalt() {
+    @Test func theStartEntryPrecedesEntriesEncryptedWithItsSalt() {
         var bench = Bench()
         let turn = bench.run(.started(nonceSalt: 77, software: "1"), .submit(Ticket(1), [Bench.draft("a")]))
         #expect(turn.appended.map(\.at.index) == [1, 2])

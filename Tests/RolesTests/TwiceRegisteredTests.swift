@@ -38,21 +38,21 @@ import Wire
     /// Returns the continuing copy under its new author. It has requested the entries after the common one.
     private func asking() -> Territory {
         asking(for: [
-            FormerProgress(
+            LogCopyProgress(
                 author: Self.old, seat: 1, held: 1, digest: Self.digest(mine.prefix(1)),
                 local: EntryIndex(mine.count), goal: EntryIndex(centre.count), told: EntryIndex(centre.count))
         ]).role
     }
 
     /// Returns the welcomed node and its request for a former log.
-    private func asking(for formers: [FormerProgress]) -> (role: Territory, ask: FormerLogRequest?) {
+    private func asking(for formers: [LogCopyProgress]) -> (role: Territory, ask: FormerLogRequest?) {
         var state = Territory.genesis(of: Self.new)
         state.formers = formers
         state.awaitsDownlink = true
         var role = Territory(seat: Self.new, state: state)
         let frontier = Frontier(author: 9, index: 0, digest: Territory.genesis(of: Self.new).digest)
         let welcome = Welcome(
-            frontier: frontier, pass: [UInt8](repeating: 9, count: UplinkLimits.passBytes), wallMilliseconds: 5,
+            frontier: frontier, pass: [UInt8](repeating: 9, count: UplinkLimits.sessionTokenBytes), wallMilliseconds: 5,
             windowBytes: UplinkLimits.windowBytes, downlinkLast: 0)
         var ask: FormerLogRequest?
         for input in [
@@ -101,8 +101,8 @@ import Wire
         let bytes = try #require(mine.last?.bytes)
         let own = LogAddress(author: AuthorNumber(6), index: 1)
         var (role, ask) = asking(for: [
-            FormerProgress(author: Self.old, seat: 1, held: 0, digest: genesis, local: 0, goal: 1, told: 1),
-            FormerProgress(author: own.author, seat: 2, held: 0, digest: later, local: 1, goal: 1, told: 1),
+            LogCopyProgress(author: Self.old, seat: 1, held: 0, digest: genesis, local: 0, goal: 1, told: 1),
+            LogCopyProgress(author: own.author, seat: 2, held: 0, digest: later, local: 1, goal: 1, told: 1),
         ])
         #expect(ask?.author == 6)
         let compared = Batch(
@@ -126,7 +126,7 @@ import Wire
     @Test func aMovedEntryDoesNotReplaceTheExistingOneInTheIndex() throws {
         var state = Territory.genesis(of: Self.new)
         state.formers = [
-            FormerProgress(
+            LogCopyProgress(
                 author: Self.old, seat: 1, held: 3, digest: Self.digest(centre), local: 3, goal: 3, told: 3)
         ]
         state.aside = 1

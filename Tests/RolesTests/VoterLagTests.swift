@@ -103,7 +103,7 @@ private struct UnequalVoters {
         #expect(voters.benches[0].seats[0].frontier - voters.benches[2].seats[0].frontier < 150)
     }
 
-    @Test func actsAndSomeCardsPassBesideFollowersThatCrawl() throws {
+    @Test func operationsAndSomeCardsCommitDespiteVerySlowFollowers() throws {
         var voters = try UnequalVoters(second: 500, third: 500)
         voters.run(ticks: 30)
         #expect((140...180).contains(voters.run(ticks: 40)))

@@ -11,7 +11,7 @@ struct CheckpointTests {
 
     private func open(_ scratch: Scratch) throws(StorageError) -> DatabaseFile {
         try DatabaseFile(
-            path: scratch.file("test.sqlite"), schema: Self.schema, owner: Fixture.owner, promise: .durable)
+            path: scratch.file("test.sqlite"), schema: Self.schema, owner: Fixture.owner, durability: .durable)
     }
 
     /// An operator may run a checkpoint by hand. SQLite then answers "busy" without numbers. This was once read as
@@ -19,7 +19,7 @@ struct CheckpointTests {
     @Test func aCheckpointDuringAnotherOneCopiesNothing() throws {
         let scratch = try Scratch()
         let file = try open(scratch)
-        try file.turn(synced: false, mark: 7) { try $0.execute("INSERT INTO rows(id) VALUES(1)") }
+        try file.transaction(synced: false, mark: 7) { try $0.execute("INSERT INTO rows(id) VALUES(1)") }
         let other = try Connection(path: file.path)
         let left = Mutex<[Int]>([])
         // The connection that runs the checkpoint syncs the log. It opens the file only with the first read.

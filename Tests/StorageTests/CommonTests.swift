@@ -13,10 +13,10 @@ import Testing
         let scratch = try Scratch()
         let file = try open(scratch)
         try insert(1, file)
-        let gauge = try file.turn { SyncGauge($0.handle) }
+        let gauge = try file.transaction { SyncGauge($0.handle) }
         for number in 2..<12 { try insert(number, file) }
         #expect(gauge.count == 10)
-        try file.turn(synced: false) { try $0.execute("INSERT INTO rows(id) VALUES(100)") }
+        try file.transaction(synced: false) { try $0.execute("INSERT INTO rows(id) VALUES(100)") }
         #expect(gauge.count == 10)
         try insert(101, file)
         #expect(gauge.count == 11, "the sync level is restored after an unsynced transaction")
@@ -26,7 +26,7 @@ import Testing
         let scratch = try Scratch()
         let file = try open(scratch)
         try insert(1, file)
-        let gauge = try file.turn { SyncGauge($0.handle) }
+        let gauge = try file.transaction { SyncGauge($0.handle) }
         gauge.fail()
         do throws(StorageError) {
             try insert(2, file)
@@ -40,23 +40,23 @@ import Testing
     @Test func aFullDiskStoresNothingAndWritingResumesWithSpace() throws {
         let scratch = try Scratch()
         let file = try open(scratch)
-        try file.turn { try $0.execute("INSERT INTO rows(id) VALUES(1)") }
+        try file.transaction { try $0.execute("INSERT INTO rows(id) VALUES(1)") }
         let pages = try file.read { connection in
             let select = try connection.statement("PRAGMA page_count")
             _ = try select.next()
             defer { select.reset() }
             return select.integer(0)
         }
-        try file.turn { try $0.execute("PRAGMA max_page_count=\(pages + 2)") }
+        try file.transaction { try $0.execute("PRAGMA max_page_count=\(pages + 2)") }
         do throws(StorageError) {
-            try file.turn { try $0.execute("INSERT INTO rows(id, bytes) VALUES(2, zeroblob(100000))") }
+            try file.transaction { try $0.execute("INSERT INTO rows(id, bytes) VALUES(2, zeroblob(100000))") }
             Issue.record("the turn must fail")
         } catch {
             #expect(error == .full(file: scratch.file("test.sqlite")))
             #expect(!error.isFatal && !error.isIndefinite)
         }
         #expect(try file.countRows() == 1)
-        try file.turn { try $0.execute("PRAGMA max_page_count=1000000") }
+        try file.transaction { try $0.execute("PRAGMA max_page_count=1000000") }
         try insert(2, file)
         #expect(try file.countRows() == 2)
     }
@@ -113,7 +113,7 @@ import Testing
             #expect(try select.next())
         }
         #expect(throws: StorageError.self) {
-            try file.turn { connection in
+            try file.transaction { connection in
                 let select = try connection.statement("SELECT id FROM rows")
                 #expect(try select.next())
                 throw Stop()
@@ -129,7 +129,7 @@ import Testing
         let scratch = try Scratch()
         let file = try open(scratch)
         #expect(throws: StorageError.self) {
-            try file.turn { connection in
+            try file.transaction { connection in
                 try connection.execute("INSERT INTO rows(id) VALUES(1)")
                 throw Stop()
             }
@@ -144,7 +144,7 @@ import Testing
         var other = Fixture.owner
         other.cluster[0] ^= 1
         let error = try #require(throws: StorageError.self) {
-            try DatabaseFile(path: scratch.file("test.sqlite"), schema: Self.schema, owner: other, promise: .durable)
+            try DatabaseFile(path: scratch.file("test.sqlite"), schema: Self.schema, owner: other, durability: .durable)
         }
         guard case .foreign = error else {
             Issue.record("the file is foreign, not \(error)")
@@ -155,7 +155,7 @@ import Testing
     @Test func aFileOfANewerVersionIsRefused() throws {
         let scratch = try Scratch()
         let file = try open(scratch)
-        try file.turn { try $0.execute("PRAGMA user_version=9") }
+        try file.transaction { try $0.execute("PRAGMA user_version=9") }
         try file.close()
         let error = try #require(throws: StorageError.self) { try open(scratch) }
         #expect(error == .newer(file: scratch.file("test.sqlite"), known: 2, found: 9))
@@ -169,7 +169,7 @@ import Testing
         var longer = Self.schema
         longer.steps.append("ALTER TABLE rows ADD COLUMN more INTEGER NOT NULL DEFAULT 7")
         let again = try DatabaseFile(
-            path: scratch.file("test.sqlite"), schema: longer, owner: Fixture.owner, promise: .durable)
+            path: scratch.file("test.sqlite"), schema: longer, owner: Fixture.owner, durability: .durable)
         try again.read { connection in
             let select = try connection.statement("SELECT more FROM rows")
             #expect(try select.next())
@@ -232,11 +232,11 @@ import Testing
     @Test(arguments: [true, false]) func deletedPagesAreOnlyWrittenAgainToEraseThem(isErasing: Bool) throws {
         let scratch = try Scratch()
         let file = try DatabaseFile(
-            path: scratch.file("test.sqlite"), schema: Self.schema, owner: Fixture.owner, promise: .durable,
+            path: scratch.file("test.sqlite"), schema: Self.schema, owner: Fixture.owner, durability: .durable,
             erasing: isErasing)
         for number in 0..<8 { try insert(number, file, bytes: Self.large) }
         #expect(try file.checkpoint() == 0)
-        try file.turn { try $0.execute("DELETE FROM rows WHERE id < 6") }
+        try file.transaction { try $0.execute("DELETE FROM rows WHERE id < 6") }
         #expect((file.logGrowth > 5 * Self.large) == isErasing)
     }
 
@@ -286,7 +286,7 @@ import Testing
         let file = try open(scratch)
         try insert(1, file, mark: 1)
         #expect(file.durableMark == 0, "nothing was synced")
-        try file.turn(mark: 2) { try $0.execute("INSERT INTO rows(id) VALUES(2)") }
+        try file.transaction(mark: 2) { try $0.execute("INSERT INTO rows(id) VALUES(2)") }
         #expect(file.durableMark == 2)
         // A reader with an older snapshot keeps the new pages in the log, so the checkpoint is incomplete.
         try file.read { connection in
@@ -314,9 +314,9 @@ import Testing
         let scratch = try Scratch()
         let file = try open(scratch)
         try insert(1, file, mark: 1)
-        try file.turn(mark: 1) { try $0.execute("UPDATE rows SET bytes = bytes") }
+        try file.transaction(mark: 1) { try $0.execute("UPDATE rows SET bytes = bytes") }
         #expect(file.durableMark == 0)
-        try file.turn(mark: 1) { try $0.execute("INSERT INTO rows(id) VALUES(2)") }
+        try file.transaction(mark: 1) { try $0.execute("INSERT INTO rows(id) VALUES(2)") }
         #expect(file.durableMark == 1)
     }
 
@@ -342,10 +342,10 @@ import Testing
         let scratch = try Scratch()
         let file = try open(scratch)
         let done = DispatchSemaphore(value: 0)
-        try file.turn { _ in
+        try file.transaction { _ in
             #expect(!file.isTurnAwaited)
             Thread.detachNewThread {
-                #expect(throws: Never.self) { try file.turn { _ in } }
+                #expect(throws: Never.self) { try file.transaction { _ in } }
                 done.signal()
             }
             let deadline = ContinuousClock.now + .seconds(60)
@@ -364,7 +364,7 @@ import Testing
     @Test func aPacedFileIsSyncedAfterFewPages() throws {
         let scratch = try Scratch()
         let file = try open(scratch)
-        let gauge = try file.turn { connection in
+        let gauge = try file.transaction { connection in
             let gauge = SyncGauge(connection.handle, ofDatabase: true)
             PacedFile.pace(connection.handle)
             return gauge
@@ -412,14 +412,14 @@ import Testing
 
     private func open(_ scratch: Scratch) throws(StorageError) -> DatabaseFile {
         try DatabaseFile(
-            path: scratch.file("test.sqlite"), schema: Self.schema, owner: Fixture.owner, promise: .durable)
+            path: scratch.file("test.sqlite"), schema: Self.schema, owner: Fixture.owner, durability: .durable)
     }
 
     /// - Parameter mark: mark of an unsynced transaction. Nil for a synced one.
     private func insert(
         _ id: Int, _ file: DatabaseFile, bytes: Int = 3, mark: UInt64? = nil
     ) throws(StorageError) {
-        try file.turn(synced: mark == nil, mark: mark) { connection in
+        try file.transaction(synced: mark == nil, mark: mark) { connection in
             let insert = try connection.statement("INSERT INTO rows(id, bytes) VALUES(?, ?)")
             try insert.run(Int64(id), [UInt8](repeating: 7, count: bytes))
         }

@@ -10,7 +10,7 @@ struct ConnectionSettingTests {
 
     private func open(_ path: String, isReadOnly: Bool = false) throws(StorageError) -> DatabaseFile {
         try DatabaseFile(
-            path: path, schema: Self.schema, owner: Fixture.owner, promise: .durable, isReadOnly: isReadOnly)
+            path: path, schema: Self.schema, owner: Fixture.owner, durability: .durable, isReadOnly: isReadOnly)
     }
 
     /// 787 is `SQLITE_CONSTRAINT_FOREIGNKEY`.
@@ -21,7 +21,7 @@ struct ConnectionSettingTests {
     func aTurnRefusesAMissingParentAndAMisspeltName(statement: String, reason: String) throws {
         let scratch = try Scratch()
         let file = try open(scratch.file("test.sqlite"))
-        let error = #expect(throws: StorageError.self) { try file.turn { try $0.execute(statement) } }
+        let error = #expect(throws: StorageError.self) { try file.transaction { try $0.execute(statement) } }
         #expect(error?.description.contains(reason) == true)
         try file.close()
     }
@@ -51,7 +51,7 @@ struct ConnectionSettingTests {
         try open(path).close()
         let file = try open(path, isReadOnly: true)
         #expect(throws: StorageError.self) { try file.read { try $0.execute("INSERT INTO rows(id) VALUES(1)") } }
-        try file.turn { try $0.execute("INSERT INTO rows(id) VALUES(2)") }
+        try file.transaction { try $0.execute("INSERT INTO rows(id) VALUES(2)") }
         #expect(try file.read { try $0.texts("SELECT id FROM rows") } == ["2"])
         try file.close()
     }

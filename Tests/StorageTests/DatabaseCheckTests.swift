@@ -14,7 +14,7 @@ struct DatabaseCheckTests {
         // SQLite takes such signs for parts of a URI, or for the end of a string. Some have a combining mark.
         path = scratch.file("a?\u{301}b #1%41'\u{301}.sqlite")
         let file = try Self.open(path)
-        try file.turn { connection in
+        try file.transaction { connection in
             for number in 1...40 {
                 try connection.execute("INSERT INTO rows(name, size) VALUES('row \(number)', \(number % 7))")
             }
@@ -32,7 +32,7 @@ struct DatabaseCheckTests {
                 CREATE INDEX rows_size ON rows(size);
                 """
             ])
-        return try DatabaseFile(path: path, schema: schema, owner: Fixture.owner, promise: .durable)
+        return try DatabaseFile(path: path, schema: schema, owner: Fixture.owner, durability: .durable)
     }
 
     private func sizes() throws -> [Int64] {
@@ -85,7 +85,7 @@ struct DatabaseCheckTests {
 
     @Test func theCheckIncludesTheLogAndChangesNothing() throws {
         let file = try Self.open(path)
-        try file.turn { try $0.execute("INSERT INTO rows(name, size) VALUES('last', 3)") }
+        try file.transaction { try $0.execute("INSERT INTO rows(name, size) VALUES('last', 3)") }
         let other = try Scratch()
         // This is the state after a crash: only the log has the last row.
         for end in ["", "-wal"] {

@@ -12,8 +12,8 @@ struct FileCopyTests {
     /// Returns a file of 24 MB, so that a copy needs many steps.
     private func filled(_ scratch: Scratch) throws -> DatabaseFile {
         let file = try DatabaseFile(
-            path: scratch.file("pairs.sqlite"), schema: Self.schema, owner: Fixture.owner, promise: .rebuildable)
-        try file.turn { connection in
+            path: scratch.file("pairs.sqlite"), schema: Self.schema, owner: Fixture.owner, durability: .rebuildable)
+        try file.transaction { connection in
             let insert = try connection.statement("INSERT INTO pair(number, twin, filling) VALUES(?, 0, ?)")
             for number in 0..<3_000 {
                 try insert.run(Int64(number), [UInt8](repeating: UInt8(truncatingIfNeeded: number), count: 8_000))
@@ -48,7 +48,7 @@ struct FileCopyTests {
         while ended.withLock({ $0 == nil }) {
             turns += 1
             // The rows are far apart, so that some pages of a transaction are copied already and others are not.
-            try file.turn { connection in
+            try file.transaction { connection in
                 let update = try connection.statement("UPDATE pair SET twin = ? WHERE number IN (7, 1500, 2999)")
                 try update.run(turns)
             }
@@ -56,7 +56,7 @@ struct FileCopyTests {
             // The copy must not contain undone changes, even if some of their pages were copied meanwhile.
             if turns == 2 || turns == 5 {
                 #expect(throws: StorageError.self) {
-                    try file.turn { connection in
+                    try file.transaction { connection in
                         try connection.execute("UPDATE pair SET twin = -1")
                         throw Undone()
                     }
@@ -85,7 +85,7 @@ struct FileCopyTests {
         let scratch = try Scratch()
         let file = try filled(scratch)
         #expect(throws: StorageError.self) { try file.copy(to: scratch.file("no/such/folder.sqlite")) }
-        try file.turn { try $0.execute("UPDATE pair SET twin = 1 WHERE number = 1") }
+        try file.transaction { try $0.execute("UPDATE pair SET twin = 1 WHERE number = 1") }
         try file.close()
     }
 }

@@ -31,7 +31,7 @@ import Vault
         try index.close()
         let again = try open(scratch, Self.small)
         #expect(!index.hasRowsOfEarlierRelease && !again.hasRowsOfEarlierRelease)
-        try again.file.turn { try $0.execute("UPDATE covered SET upto = 2 WHERE author = 4") }
+        try again.file.transaction { try $0.execute("UPDATE covered SET upto = 2 WHERE author = 4") }
         try again.close()
         #expect(try open(scratch, Self.small).hasRowsOfEarlierRelease)
     }
@@ -229,7 +229,7 @@ import Vault
             INSERT INTO covered VALUES(4, 7);
             """
         let former = try DatabaseFile(
-            path: path, schema: Schema(kind: "index", steps: [tables]), owner: Fixture.owner, promise: .rebuildable)
+            path: path, schema: Schema(kind: "index", steps: [tables]), owner: Fixture.owner, durability: .rebuildable)
         try former.close()
         let index = try open(scratch)
         #expect(index.deletion == "an earlier release wrote it, without sums")

@@ -15,15 +15,15 @@ struct ReadOnlyFileTests {
         var schema = Self.schema
         schema.steps += steps
         return try DatabaseFile(
-            path: path, schema: schema, owner: Fixture.owner, promise: .durable, isReadOnly: isReadOnly)
+            path: path, schema: schema, owner: Fixture.owner, durability: .durable, isReadOnly: isReadOnly)
     }
 
     @Test func aReadOnlyFileIncludesItsLogAndStaysUnchanged() throws {
         let scratch = try Scratch()
         let file = try open(scratch.file("live.sqlite"))
-        try file.turn { try $0.execute("INSERT INTO rows VALUES(1)") }
+        try file.transaction { try $0.execute("INSERT INTO rows VALUES(1)") }
         try file.checkpoint()
-        try file.turn { try $0.execute("INSERT INTO rows VALUES(2)") }
+        try file.transaction { try $0.execute("INSERT INTO rows VALUES(2)") }
         // This is the state after a crash: only the log has the second row.
         let other = try Scratch()
         for end in ["", "-wal"] {
@@ -34,7 +34,7 @@ struct ReadOnlyFileTests {
         // A newer program runs its schema steps and writes.
         let seen = try open(other.file("left.sqlite"), steps: ["INSERT INTO rows VALUES(3)"], isReadOnly: true)
         #expect(try seen.countRows() == 3)
-        try seen.turn { try $0.execute("INSERT INTO rows VALUES(4)") }
+        try seen.transaction { try $0.execute("INSERT INTO rows VALUES(4)") }
         #expect(try seen.countRows() == 4)
         #expect(try seen.checkpoint() > 0)
         try seen.close()
@@ -50,7 +50,7 @@ struct ReadOnlyFileTests {
     @Test func aReadOnlyFileWithoutALogGetsNone() throws {
         let scratch = try Scratch()
         let file = try open(scratch.file("closed.sqlite"))
-        try file.turn { try $0.execute("INSERT INTO rows VALUES(1)") }
+        try file.transaction { try $0.execute("INSERT INTO rows VALUES(1)") }
         try file.close()
         let seen = try open(scratch.file("closed.sqlite"), isReadOnly: true)
         #expect(try seen.countRows() == 1)

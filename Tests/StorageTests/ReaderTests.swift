@@ -10,7 +10,7 @@ struct ReaderTests {
         let scratch = try Scratch()
         let schema = Schema(kind: "test", steps: ["CREATE TABLE rows(id); INSERT INTO rows VALUES(1), (2)"])
         let file = try DatabaseFile(
-            path: scratch.file("test.sqlite"), schema: schema, owner: Fixture.owner, promise: .rebuildable)
+            path: scratch.file("test.sqlite"), schema: schema, owner: Fixture.owner, durability: .rebuildable)
         try body(file)
         try file.close()
         withExtendedLifetime(scratch) {}
@@ -22,7 +22,9 @@ struct ReaderTests {
         try file.read { try $0.rows(Self.select) { $0.integer(0) } }
     }
 
-    private func append(to file: DatabaseFile) throws { try file.turn { try $0.execute("INSERT INTO rows VALUES(3)") } }
+    private func append(to file: DatabaseFile) throws {
+        try file.transaction { try $0.execute("INSERT INTO rows VALUES(3)") }
+    }
 
     @Test func aReadDoesNotWaitForTwentyOthers() throws {
         try withFile { file in

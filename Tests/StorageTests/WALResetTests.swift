@@ -12,14 +12,14 @@ struct WALResetTests {
 
     private static func insert(_ count: Int, into file: DatabaseFile) throws {
         for _ in 0..<count {
-            try file.turn(synced: false) { try $0.execute("INSERT INTO rows(bytes) VALUES(zeroblob(3000))") }
+            try file.transaction(synced: false) { try $0.execute("INSERT INTO rows(bytes) VALUES(zeroblob(3000))") }
         }
     }
 
     @Test func aCommitDuringACheckpointWithNothingToCopyIsKept() throws {
         let scratch = try Scratch()
         let file = try DatabaseFile(
-            path: scratch.file("test.sqlite"), schema: Self.schema, owner: Fixture.owner, promise: .durable)
+            path: scratch.file("test.sqlite"), schema: Self.schema, owner: Fixture.owner, durability: .durable)
         let checkpointer = WALCheckpointer(
             path: file.path, settings: "PRAGMA wal_autocheckpoint=0", paced: false, growth: LogGrowth())
         var opened: UnsafeMutablePointer<sqlite3_file>?

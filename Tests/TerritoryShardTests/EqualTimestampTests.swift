@@ -24,7 +24,7 @@ struct EqualTimestampTests {
     func aCorrectionReachesTheCardThatItsAuthorSaw(chosen: Int) throws {
         let cards = [2, 3].map { Document(author: $0, .register, id: "17", []) }
         let write = Write(field: 1, place: 0, value: .text("new"), replaces: [Dot(at: cards[chosen].at, place: 0)])
-        let correction = Document(author: 4, .correct, id: "18", LastingNames([cards[chosen]]).added(to: [write]))
+        let correction = Document(author: 4, .correct, id: "18", StableEntryNames([cards[chosen]]).added(to: [write]))
         let numbers = [cards[0].at: Serial(year: 2026, serial: 1), cards[1].at: Serial(year: 2026, serial: 2)]
         let records = (cards + [correction]).separated(numbers: numbers, in: try Catalogue.embedded()) { _ in true }
         #expect(records.map(\.count) == (chosen == 0 ? [2, 1] : [1, 2]))
@@ -36,7 +36,7 @@ struct EqualTimestampTests {
         if !isSimultaneous { cards[1].stamp = Stamp(bits: 1 << 39) }
         func write(replacing seen: [Document]) -> [Write] {
             let dots = seen.map { Dot(at: $0.at, place: 0) }
-            return LastingNames(seen).added(to: [Write(field: 1, place: 0, value: .text("new"), replaces: dots)])
+            return StableEntryNames(seen).added(to: [Write(field: 1, place: 0, value: .text("new"), replaces: dots)])
         }
         let other = Document(author: 4, .correct, id: "18", write(replacing: [cards[1 - chosen]]))
         let own = Document(author: 5, .correct, id: "19", write(replacing: [cards[chosen], other]))

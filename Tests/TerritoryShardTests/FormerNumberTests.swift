@@ -10,7 +10,7 @@ import Wire
 
 /// Numbers that a document had before it was moved to another log are on papers. A territory finds the document by
 /// them.
-extension MovingTests {
+extension QuarantineMoverTests {
     private static func number(_ serial: UInt32, seat: UInt32 = 1) -> ProvisionalNumber {
         ProvisionalNumber(territory: "KZ-75", kind: "AD-1", number: Serial(year: 2026, serial: serial), seat: seat)
     }
@@ -101,7 +101,7 @@ extension MovingTests {
         let failed = try StoreBench(other)
         let heir = try StoreBench(scratch, seat: Self.seat(9, 2), formers: [Self.log(4, 1, last: 0)])
         _ = try heir.store.adopt(failed.store, isTrial: false)
-        try heir.store.file.turn { try $0.execute("UPDATE aside SET confirmed = NULL") }
+        try heir.store.file.transaction { try $0.execute("UPDATE aside SET confirmed = NULL") }
         #expect(try heir.store.adopt(failed.store, isTrial: false).count == 0)
         let moved = try next(heir).first { $0.origin.at == Self.at(4, 2) }
         #expect(moved?.entry.formerPlaces.map(\.confirmed?.serial) == [52])
@@ -120,8 +120,9 @@ extension MovingTests {
         // A program of that level has moved the documents. The next one reads their numbers at its first start.
         try second.store.close()
         let path = scratch.file("store.sqlite")
-        let file = try DatabaseFile(path: path, schema: TerritorySchema.schema, owner: Fixture.owner, promise: .durable)
-        try file.turn { connection in
+        let file = try DatabaseFile(
+            path: path, schema: TerritorySchema.schema, owner: Fixture.owner, durability: .durable)
+        try file.transaction { connection in
             try connection.execute(
                 """
                 DROP TABLE former_number; DROP INDEX aside_unread;

@@ -50,7 +50,7 @@ struct LateCopyTests {
     private func commit(_ changes: [ShardChange], copy: [AppendedEntry], to store: TerritoryStore) throws {
         var chain = LogChain.genesis(cluster: Fixture.seat.cluster, author: Self.partner.number)
         for entry in copy { chain.extend(entry.bytes) }
-        var log = FormerProgress(
+        var log = LogCopyProgress(
             author: Self.partner, seat: 2, held: chain.index, digest: chain.digest, local: chain.index, goal: 0, told: 0
         )
         log.kind = .partner

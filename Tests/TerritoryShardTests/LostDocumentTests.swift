@@ -10,7 +10,7 @@ import Vault
 import Wire
 
 /// Documents of the centre that it has lost, and that territories still hold.
-extension MovingTests {
+extension QuarantineMoverTests {
     private static let given = ConfirmedNumber(Serial(year: 2026, serial: 31))
 
     /// Returns a document of the centre as the downlink brings it.

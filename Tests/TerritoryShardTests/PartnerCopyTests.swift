@@ -15,8 +15,8 @@ struct PartnerCopyTests {
     private static let partner = AuthorNumber(9)
     private let blind = BlindIndexKey(Secret(Array(repeating: 5, count: 32))!)
 
-    private static var emptyCopy: FormerProgress {
-        var log = FormerProgress(
+    private static var emptyCopy: LogCopyProgress {
+        var log = LogCopyProgress(
             author: partner, seat: 2, held: 0,
             digest: LogChain.genesis(cluster: Fixture.seat.cluster, author: 9).digest,
             local: 0, goal: 0, told: 0)
@@ -132,7 +132,7 @@ struct PartnerCopyTests {
         turn.taken = zip(1..., [1, 4, 5]).map { .former(look(Self.partner, $0, second: $1), seat: 2) }
         turn.formers = [Self.emptyCopy]
         try store.commit(turn)
-        var reader = JournalReader(store)
+        var reader = AuditLogReader(store)
         let seconds = try (0..<7).map { _ in try reader.next()?.entry.map { $0.stamp.milliseconds / 1_000 } }
         #expect(seconds == [6, 5, 4, 3, 2, 1, nil])
         try store.close()

@@ -93,7 +93,7 @@ import Wire
         _ = try bench.submit((0..<5).map { Fixture.draft($0) })
         var turn = TerritoryTurn()
         let first = LogAddress(author: AuthorNumber(4), index: 2)
-        let finding = TakenFinding(at: first, code: "V109", field: "person", severity: .warning)
+        let finding = ReceivedFinding(at: first, code: "V109", field: "person", severity: .warning)
         turn.taken = [.receipts(first: first, year: 2026, serials: [70, 0, 75], findings: [finding])]
         turn.state = bench.role.state
         turn.isDurable = true
@@ -240,9 +240,9 @@ import Wire
         _ = try bench.submit([Fixture.draft(0)])
         let outside = try openDirectly(scratch)
         // A row at the address of the second entry makes the whole turn fail.
-        try outside.turn { try $0.execute("INSERT INTO entries(at, bytes) VALUES(\(4 << 40 + 3), x'00')") }
+        try outside.transaction { try $0.execute("INSERT INTO entries(at, bytes) VALUES(\(4 << 40 + 3), x'00')") }
         #expect(throws: StorageError.self) { try bench.submit([Fixture.draft(1), Fixture.draft(2)]) }
-        try outside.turn { try $0.execute("DELETE FROM entries WHERE at = \(4 << 40 + 3)") }
+        try outside.transaction { try $0.execute("DELETE FROM entries WHERE at = \(4 << 40 + 3)") }
         #expect(try bench.store.readLog(from: 1, maximumBytes: 1 << 20).count == 1)
         #expect(try bench.submit([Fixture.draft(1), Fixture.draft(2)]).count == 2)
         #expect(try bench.store.verifyLog() == 3)
@@ -274,13 +274,14 @@ import Wire
 
     private func change(_ scratch: Scratch, _ text: String) throws {
         let file = try openDirectly(scratch)
-        try file.turn { try $0.execute(text) }
+        try file.transaction { try $0.execute(text) }
         try file.close()
     }
 
     /// Opens the store's file directly, to damage it.
     private func openDirectly(_ scratch: Scratch) throws -> DatabaseFile {
         try DatabaseFile(
-            path: scratch.file("store.sqlite"), schema: TerritorySchema.schema, owner: Fixture.owner, promise: .durable)
+            path: scratch.file("store.sqlite"), schema: TerritorySchema.schema, owner: Fixture.owner,
+            durability: .durable)
     }
 }

@@ -67,7 +67,7 @@ struct Cluster {
     /// - Parameter density: compression of the caller's end.
     func pair(
         as identity: Identity?, trust: Trust? = nil, configuration: Configuration = Configuration(),
-        density: Density = .quick
+        density: CompressionEffort = .quick
     ) async throws -> (listener: Transport.Listener, centre: Connection, caller: Connection) {
         let listener = try await listen(configuration: configuration)
         async let accepted = Self.first(of: listener)

@@ -43,8 +43,8 @@ struct ConnectionTests {
         await listener.close()
     }
 
-    @Test(arguments: [Density.quick, .dense])
-    func messagesArriveWholeAndInOrderBothWays(density: Density) async throws {
+    @Test(arguments: [CompressionEffort.quick, .dense])
+    func messagesArriveWholeAndInOrderBothWays(density: CompressionEffort) async throws {
         let cluster = try Cluster()
         let (listener, centre, caller) = try await cluster.pair(as: cluster.territory(), density: density)
         var dice = Dice(seed: 8)
@@ -97,8 +97,8 @@ struct ConnectionTests {
     }
 
     @Test func denseBytesAreFewerThanQuickOnes() async throws {
-        var sent: [Density: Int] = [:]
-        for density in [Density.quick, .dense] {
+        var sent: [CompressionEffort: Int] = [:]
+        for density in [CompressionEffort.quick, .dense] {
             let cluster = try Cluster()
             let (listener, centre, caller) = try await cluster.pair(as: cluster.territory(), density: density)
             var dice = Dice(seed: 6)

@@ -4,7 +4,7 @@ import Uplink
 struct BacklogWatchTests {
     /// Returns the verdict after keep-alives at these seconds.
     private func stalled(
-        at seconds: some Sequence<UInt64>, backlog: UInt64 = 5, cap: LineCap = .none,
+        at seconds: some Sequence<UInt64>, backlog: UInt64 = 5, cap: BandwidthCap = .none,
         frontier: (UInt64) -> UInt64 = { _ in 7 }
     ) -> UInt64? {
         var watch = BacklogWatch()
@@ -23,13 +23,13 @@ struct BacklogWatchTests {
         #expect(stalled(at: 1...200) { $0 / 50 } == nil, "a slow line makes progress")
     }
 
-    @Test func theMeasureOutlivesAShortBreakButNotALongOne() {
+    @Test func theStallTimerSurvivesAShortDisconnectionButNotALongOne() {
         #expect(stalled(at: [1, 30, 70]) == 69)
         #expect(stalled(at: [1, 30, 3_000]) == nil)
     }
 
     @Test func entriesThatACapHoldsBackAreNotStalled() {
-        #expect(stalled(at: 1...200, cap: LineCap(bytesPerSecond: 0, from: 20 * 60, to: 21 * 60)) == nil)
-        #expect(stalled(at: 1...200, cap: LineCap(bytesPerSecond: 1_024, from: 0, to: 0)) == nil)
+        #expect(stalled(at: 1...200, cap: BandwidthCap(bytesPerSecond: 0, from: 20 * 60, to: 21 * 60)) == nil)
+        #expect(stalled(at: 1...200, cap: BandwidthCap(bytesPerSecond: 1_024, from: 0, to: 0)) == nil)
     }
 }

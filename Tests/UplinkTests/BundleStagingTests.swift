@@ -91,8 +91,8 @@ struct BundleStagingTests {
 
     @Test func aReceiptForAnotherLogOfTheSameLengthIsRefusedAsDiverged() {
         let (own, other) = (Link.end(of: [Link.entry(1)]), Link.end(of: [Link.entry(2)]))
-        #expect(CarriedFrontier(other, last: 1, own: own.digest).refusal(at: 1, last: 1)?.code == .diverged)
-        #expect(CarriedFrontier(own, last: 1, own: own.digest) == .agrees)
-        #expect(CarriedFrontier(own, last: 0, own: nil) == .isAhead)
+        #expect(FrontierComparison(other, last: 1, own: own.digest).refusal(at: 1, last: 1)?.code == .diverged)
+        #expect(FrontierComparison(own, last: 1, own: own.digest) == .agrees)
+        #expect(FrontierComparison(own, last: 0, own: nil) == .isAhead)
     }
 }

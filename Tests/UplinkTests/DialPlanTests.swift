@@ -7,7 +7,7 @@ struct DialPlanTests {
     private struct Dialler {
         var plan = DialPlan()
         var addresses = DialPlan.Addresses(current: ["a", "b", "c"])
-        var cap = LineCap.none
+        var cap = BandwidthCap.none
         var now: UInt64 = 0
         /// Bytes in each direction.
         var bytes = 0
@@ -87,17 +87,17 @@ struct DialPlanTests {
             $0 == .direct("a") ? .timedOut : $0 == .through("b") ? nil : .follows(leader: "a", relays: true)
         }
         #expect(dialler.routes == [.direct("b"), .direct("a"), .through("b")])
-        #expect(dialler.calls.map(\.isHurried) == [false, true, false])
+        #expect(dialler.calls.map(\.hasShortTimeout) == [false, true, false])
     }
 
-    @Test(arguments: [["a"], ["a", "b"]]) func aLineThatWasClosedIsTriedFirstButBrieflyIfThereIsAnother(_ all: [String])
+    @Test(arguments: [["a"], ["a", "b"]]) func aLinkThatWasClosedIsTriedFirstButBrieflyIfThereIsAnother(_ all: [String])
     {
         var dialler = Dialler(addresses: .init(current: all))
         dialler.round { _ in nil }
         dialler.endSession(after: 60_000, hasDelivered: true, wasSilent: false)
         dialler.round { _ in nil }
         #expect(dialler.routes == [.direct("a")])
-        #expect(dialler.calls.map(\.isHurried) == [all.count > 1])
+        #expect(dialler.calls.map(\.hasShortTimeout) == [all.count > 1])
     }
 
     /// Such a link carries small packets only, or its leader has an older version and a disk that hangs.
@@ -131,7 +131,7 @@ struct DialPlanTests {
         #expect(dialler.routes == [.direct("a"), .direct("old")])
     }
 
-    @Test func noAnswerMakesARoundEndless() {
+    @Test func aRoundEndsWhateverTheNodesRespond() {
         var dialler = Dialler()
         dialler.round { _ in .renewed }
         #expect(dialler.routes == [.direct("a"), .direct("a"), .direct("b"), .direct("c")])
@@ -140,7 +140,7 @@ struct DialPlanTests {
     }
 
     /// The outcomes stand for a centre without a quorum, and for a leader that ends each session at once.
-    @Test(arguments: [leaderless, nil]) func aLineThatCannotWorkCostsAboutAsMuchAsAnIdleOne(
+    @Test(arguments: [leaderless, nil]) func aLinkThatCannotWorkCostsAboutAsMuchAsAnIdleOne(
         _ outcome: DialPlan.Outcome?
     ) {
         var dialler = Dialler()
@@ -152,7 +152,7 @@ struct DialPlanTests {
         #expect(dialler.now - last <= UplinkLimits.longestPause + 5_000)
     }
 
-    @Test func aLineThatWasDownIsDialledEveryFewSeconds() {
+    @Test func aLinkThatWasDownIsDialledEveryFewSeconds() {
         var dialler = Dialler()
         dialler.fail(for: Self.hour, Self.leaderless)
         dialler.fail(for: Self.hour, .timedOut)
@@ -169,19 +169,19 @@ struct DialPlanTests {
     }
 
     @Test func handshakesKeepToTheCap() {
-        var dialler = Dialler(cap: LineCap(bytesPerSecond: 1_024))
+        var dialler = Dialler(cap: BandwidthCap(bytesPerSecond: 1_024))
         dialler.fail(for: 60_000, Self.leaderless)
         #expect((45 * 1_024...60 * 1_024).contains(2 * dialler.bytes))
     }
 
     @Test(arguments: [8, 16, 24]) func theBurstOfARoundFitsIntoTheCapOverSeconds(_ seconds: Int) {
-        var dialler = Dialler(cap: LineCap(bytesPerSecond: 1_024))
+        var dialler = Dialler(cap: BandwidthCap(bytesPerSecond: 1_024))
         dialler.fail(for: UInt64(seconds) * 1_000, Self.leaderless)
         #expect(dialler.bytes <= seconds * 1_024)
     }
 
     @Test(arguments: [100, 60_000] as [UInt64]) func onlyAShortSessionDelaysTheNextCappedHandshake(_ duration: UInt64) {
-        var dialler = Dialler(cap: LineCap(bytesPerSecond: 1_024))
+        var dialler = Dialler(cap: BandwidthCap(bytesPerSecond: 1_024))
         dialler.round { _ in nil }
         dialler.plan.count(sent: 1 << 20, received: 1 << 20)
         dialler.endSession(after: duration, hasDelivered: true, wasSilent: false)

@@ -20,7 +20,7 @@ struct Link {
     /// Reason why the author is closed.
     var closed: String?
     /// The author's session tokens as the centre stores them.
-    var passes: PassRecord?
+    var passes: SessionTokenRecord?
     /// Latest session token that the territory has stored.
     var pass: [UInt8] = []
     var downlinkItems: [[UInt8]] = []
@@ -209,7 +209,7 @@ struct Link {
             switch action {
             case .judge(let hello):
                 drawn += 1
-                let pass = [UInt8](repeating: drawn, count: UplinkLimits.passBytes)
+                let pass = [UInt8](repeating: drawn, count: UplinkLimits.sessionTokenBytes)
                 let known = knowledge(of: hello)
                 let actions = receiver?.judge(known, drawn: pass, wallMilliseconds: 9, now: now)
                 perform(actions ?? [])
@@ -228,10 +228,10 @@ struct Link {
         }
     }
 
-    func knowledge(of hello: Hello) -> AuthorKnowledge? {
+    func knowledge(of hello: Hello) -> AuthorSessionState? {
         guard hello.author == Link.author else { return nil }
         let last = Int(hello.last)
-        var knowledge = AuthorKnowledge(
+        var knowledge = AuthorSessionState(
             territory: "KZ-75", frontier: frontier,
             digestAtLast: last <= archive.count ? archiveEnds[last].digest : nil, pass: passes,
             downlinkLast: UInt64(downlinkItems.count), successor: successor?.author, closed: closed)

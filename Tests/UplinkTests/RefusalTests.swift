@@ -3,7 +3,7 @@ import Uplink
 import Vault
 
 @Suite struct RefusalTests {
-    @Test func aCopyWithAnOldPassIsFenced() {
+    @Test func aCloneWithAStaleSessionTokenIsFenced() {
         var original = Link(entries: 20)
         original.connect()
         original.settle()
@@ -69,7 +69,7 @@ import Vault
         #expect(link.isWhole && link.sender.logRefusal == nil)
     }
 
-    @Test func aClosedNodeLearnsThatItIsClosedAlsoWhenAnotherNodeHasItsBody() {
+    @Test func aClosedNodeLearnsOfItsClosureEvenIfItsOfficeHasANewNode() {
         for isInUse in [false, true] {
             var link = Link(entries: 3)
             link.successor = (author: 9, isInUse: isInUse)
@@ -80,7 +80,7 @@ import Vault
         }
     }
 
-    @Test func afterALostWelcomeThePreviousPassIsValid() {
+    @Test func afterALostWelcomeThePreviousSessionTokenIsValid() {
         var link = Link(entries: 3)
         link.connect()
         link.settle()
@@ -95,7 +95,7 @@ import Vault
     }
 
     /// Otherwise the centre would mistake the node for a clone if the link breaks before the welcome arrives.
-    @Test func aMessageThatCanPrecedeTheWelcomeUsesNoPass() {
+    @Test func aMessageThatCanPrecedeTheWelcomeUsesNoSessionToken() {
         let report = ReceivedNumbers(author: Link.author, through: 0, items: [], isLast: true)
         for early in [UplinkMessage.question(number: 1, bytes: [1]), .told(report)] {
             var link = Link(entries: 3)
@@ -113,16 +113,16 @@ import Vault
         }
     }
 
-    @Test func aPassCountsAsUsedAfterTheNextMessage() {
-        let first = PassRecord.admit(nil, shown: [], drawn: pass(1))
-        #expect(first == PassRecord(current: pass(1), previous: [], isCurrentUsed: false))
-        var used = PassRecord(current: pass(2), previous: pass(1), isCurrentUsed: false)
-        #expect(PassRecord.admit(used, shown: pass(1), drawn: pass(3))?.previous == pass(1))
+    @Test func aSessionTokenCountsAsUsedAfterTheNextMessage() {
+        let first = SessionTokenRecord.admit(nil, shown: [], drawn: pass(1))
+        #expect(first == SessionTokenRecord(current: pass(1), previous: [], isCurrentUsed: false))
+        var used = SessionTokenRecord(current: pass(2), previous: pass(1), isCurrentUsed: false)
+        #expect(SessionTokenRecord.admit(used, shown: pass(1), drawn: pass(3))?.previous == pass(1))
         used.isCurrentUsed = true
-        #expect(PassRecord.admit(used, shown: pass(1), drawn: pass(3)) == nil)
-        #expect(PassRecord.admit(used, shown: pass(2), drawn: pass(3))?.current == pass(3))
-        #expect(PassRecord.admit(nil, shown: pass(9), drawn: pass(3)) == nil)
-        #expect(PassRecord.admit(used, shown: [], drawn: pass(3)) == nil)
+        #expect(SessionTokenRecord.admit(used, shown: pass(1), drawn: pass(3)) == nil)
+        #expect(SessionTokenRecord.admit(used, shown: pass(2), drawn: pass(3))?.current == pass(3))
+        #expect(SessionTokenRecord.admit(nil, shown: pass(9), drawn: pass(3)) == nil)
+        #expect(SessionTokenRecord.admit(used, shown: [], drawn: pass(3)) == nil)
     }
 
     @Test func downlinkItemsBeforeTheComparisonAreLimited() {
@@ -295,7 +295,7 @@ import Vault
     }
 
     private func pass(_ byte: UInt8) -> [UInt8] {
-        [UInt8](repeating: byte, count: UplinkLimits.passBytes)
+        [UInt8](repeating: byte, count: UplinkLimits.sessionTokenBytes)
     }
 
     private func refusal(of hello: Hello, certificate: String = "KZ-75") -> Refusal.Code? {

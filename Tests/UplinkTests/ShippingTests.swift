@@ -75,7 +75,7 @@ import Vault
         #expect(link.fences.isEmpty)
     }
 
-    @Test func aLineThatBreaksAgainAndAgainStillFinishes() {
+    @Test func aLinkThatBreaksAgainAndAgainStillFinishes() {
         for seed in UInt64(0)..<50 {
             var chance = seed &* 0x9E37_79B9_7F4A_7C15 | 1
             var link = Link(entries: 200, bytes: 20_000)
@@ -97,14 +97,14 @@ import Vault
         link.holdsProposals = true
         link.connect()
         link.settle()
-        #expect(link.staged.count == UplinkLimits.batchesUnderWay)
+        #expect(link.staged.count == UplinkLimits.maxBatchesInFlight)
         #expect(link.sender.acknowledged.index == 0)
         link.holdsProposals = false
         link.settle()
         #expect(link.isWhole)
     }
 
-    @Test func batchesGrowOnAQuickLineAndShrinkOnASlowOne() {
+    @Test func batchesGrowOnAQuickLinkAndShrinkOnASlowOne() {
         var quick = Link(entries: 1_500, bytes: 10_000)
         quick.connect()
         var largest = 0

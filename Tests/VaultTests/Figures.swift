@@ -22,7 +22,7 @@ struct Figures {
         let count = 200_000
         Self.measure("leaf keys in order", count) { _ = tree.leafKey(UInt64($0)) }
         Self.measure("leaf keys at random", count / 20) { _ = tree.leafKey(UInt64($0 &* 0x9E37_79B9) & 0xFF_FFFF_FFFF) }
-        let place = SealingPlace(recordHigh: 1, recordLow: 2, author: 3, slot: 4)
+        let place = SealingContext(recordHigh: 1, recordLow: 2, author: 3, slot: 4)
         let plain = dice.bytes(250)
         let first = tree.leafKey(1)
         let key = try #require(first)

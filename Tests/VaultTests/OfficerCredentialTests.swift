@@ -33,7 +33,7 @@ struct OfficerCredentialTests {
         var dice = Dice(seed: 3)
         var passwords: Set<String> = []
         for _ in 0..<200 {
-            let password = DrawnPassword.draw { dice.bytes($0) }
+            let password = GeneratedPassword.draw { dice.bytes($0) }
             #expect(password.split(separator: "-").map(\.count) == [3, 3, 3, 3, 3, 3])
             #expect(password.allSatisfy { $0 == "-" || ($0.isLowercase && !"iloqv".contains($0)) })
             passwords.insert(password)
@@ -67,18 +67,18 @@ struct OfficerCredentialTests {
     }
 }
 
-struct OfficerPassTests {
-    private let pass = OfficerPass(login: "a.serikova", revision: 3, endSeconds: 1_800_000_000)
+struct OfficerSessionTokenTests {
+    private let pass = OfficerSessionToken(login: "a.serikova", revision: 3, endSeconds: 1_800_000_000)
 
-    private func key(_ seed: UInt64) throws -> OfficerPass.Key {
+    private func key(_ seed: UInt64) throws -> OfficerSessionToken.Key {
         var dice = Dice(seed: seed)
-        return OfficerPass.Key(searchKey: try dice.secret())
+        return OfficerSessionToken.Key(searchKey: try dice.secret())
     }
 
     @Test func aPassReadsBackWithTheSameKeyOnly() throws {
         let word = pass.word(try key(1))
-        #expect(OfficerPass(word: word, try key(1)) == pass)
-        #expect(OfficerPass(word: word, try key(2)) == nil)
+        #expect(OfficerSessionToken(word: word, try key(1)) == pass)
+        #expect(OfficerSessionToken(word: word, try key(2)) == nil)
     }
 
     @Test func aChangedPassIsRefused() throws {
@@ -87,8 +87,8 @@ struct OfficerPassTests {
         for place in word.indices {
             var changed = word
             changed[place] = changed[place] == "A" ? "B" : "A"
-            #expect(OfficerPass(word: String(changed), key) == nil, "character \(place)")
+            #expect(OfficerSessionToken(word: String(changed), key) == nil, "character \(place)")
         }
-        for count in 0..<word.count { #expect(OfficerPass(word: String(word.prefix(count)), key) == nil) }
+        for count in 0..<word.count { #expect(OfficerSessionToken(word: String(word.prefix(count)), key) == nil) }
     }
 }

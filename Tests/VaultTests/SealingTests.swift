@@ -4,7 +4,7 @@ import Testing
 import Vault
 
 struct SealingTests {
-    let place = SealingPlace(recordHigh: 1, recordLow: 2, author: 3, slot: 4)
+    let place = SealingContext(recordHigh: 1, recordLow: 2, author: 3, slot: 4)
 
     @Test func aBlockHasTheDocumentedNonceAndAdditionalData() throws {
         var dice = Dice(seed: 1)

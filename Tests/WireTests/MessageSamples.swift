@@ -90,7 +90,7 @@ extension Samples {
                 "message-centre",
                 .centre(CentreMap(addresses: ["10.0.0.1:7510", "[::1]:2"], isLeader: true, generation: 2))
             ),
-            ("message-line-cap", .lineCap(LineCap(bytesPerSecond: 65_536, from: 480, to: 1_080))),
+            ("message-line-cap", .lineCap(BandwidthCap(bytesPerSecond: 65_536, from: 480, to: 1_080))),
             ("message-certificate", .certificate([0x30, 1, 2])),
         ] + peers.map { ($0.name, Message.peer($0.message)) }
 
@@ -119,7 +119,7 @@ extension Samples {
         (
             "message-peer-copy-offered",
             .copyOffered(
-                StoreCopy(
+                StoreSnapshot(
                     head: SnapshotHead(mark: LogPosition(index: 78, term: 2), membership: Membership(voters: [1])),
                     bytes: 1 << 33, indexBytes: 1 << 30, digest: digest))
         ),

@@ -12,9 +12,9 @@ struct MessageTests {
     static let digest = Digest.of([9])
 
     static let raft: [RaftMessage.Body] = [
-        .askPreVote(last: LogPosition(index: 4, term: 2)), .preVote(granted: false),
+        .requestPreVote(last: LogPosition(index: 4, term: 2)), .preVote(granted: false),
         .preVote(granted: true),
-        .askVote(last: .zero, transfer: true), .vote(granted: true),
+        .requestVote(last: .zero, transfer: true), .vote(granted: true),
         .append(
             .init(
                 previous: LogPosition(index: 4, term: 2),
@@ -22,11 +22,12 @@ struct MessageTests {
                     RaftEntry(index: 5, term: 3, payload: .nothing),
                     RaftEntry(index: 6, term: 3, payload: .proposal([1, 2])),
                     RaftEntry(index: 7, term: 3, payload: .membership(Membership(voters: [1, 2], learners: [3]))),
-                ], commit: 4, told: 3)),
-        .append(.init(previous: .zero, entries: [], commit: 0, told: 0)),
+                ], commit: 4, acknowledged: 3)),
+        .append(.init(previous: .zero, entries: [], commit: 0, acknowledged: 0)),
         .appended(match: 0), .appendRefused(at: 9, hint: LogPosition(index: 3, term: 1)),
-        .heartbeat(.init(commit: 5, told: 4, round: 77)), .heartbeatHeard(round: 0), .staleTerm,
-        .snapshot(SnapshotHead(mark: LogPosition(index: 90, term: 4), membership: Membership(voters: [1]))), .standNow,
+        .heartbeat(.init(commit: 5, acknowledged: 4, round: 77)), .heartbeatResponse(round: 0), .staleTerm,
+        .snapshot(SnapshotHead(mark: LogPosition(index: 90, term: 4), membership: Membership(voters: [1]))),
+        .timeoutNow,
     ]
 
     static let uplink: [UplinkMessage] = [

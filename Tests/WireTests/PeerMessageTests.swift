@@ -48,7 +48,7 @@ struct PeerMessageTests {
         .peer(.keysWanted),
         .peer(
             .copyOffered(
-                StoreCopy(
+                StoreSnapshot(
                     head: SnapshotHead(
                         mark: LogPosition(index: 77, term: 2), membership: Membership(voters: [1, 2], learners: [9])),
                     bytes: 1 << 33, digest: digest))),
@@ -77,7 +77,7 @@ struct PeerMessageTests {
         .peer(.refused(PeerRefusal(.voidRecovery))), .peer(.refused(PeerRefusal(.rivalQuorum))),
         .peer(
             .copyOffered(
-                StoreCopy(
+                StoreSnapshot(
                     head: SnapshotHead(mark: LogPosition(index: 78, term: 2), membership: Membership(voters: [1])),
                     bytes: 1 << 33, indexBytes: 1 << 30, digest: digest))),
         .certificate([UInt8](repeating: 0x30, count: 600)), .nodeReport(report),
@@ -140,7 +140,7 @@ struct PeerMessageTests {
     }
 
     @Test func aCopyWithOnlyAnIndexIsRefused() {
-        let copy = StoreCopy(
+        let copy = StoreSnapshot(
             head: SnapshotHead(mark: LogPosition(index: 78, term: 2), membership: Membership(voters: [1])),
             bytes: 1 << 20,
             indexBytes: 1 << 20, digest: Self.digest)

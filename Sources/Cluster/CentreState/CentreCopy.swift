@@ -37,7 +37,7 @@ extension CentreStore {
     ) throws(StorageError) -> LogIndex {
         try SmallFile.remove([path, path + "-wal", path + "-shm", path + "-journal"])
         try file.copy(to: path, goesOn: goesOn)
-        let copy = try DatabaseFile(path: path, schema: CentreSchema.schema, owner: owner, promise: .rebuildable)
+        let copy = try DatabaseFile(path: path, schema: CentreSchema.schema, owner: owner, durability: .rebuildable)
         let applied = try copy.read { try Self.applied($0) }
         try copy.closeWhole()
         return applied
@@ -49,7 +49,7 @@ extension CentreStore {
     /// - Returns: the held file, which the caller closes, and its applied index.
     package func hold(
         goesOn: () throws(StorageError) -> Void = {}
-    ) throws(StorageError) -> (file: HeldFile, applied: LogIndex) {
+    ) throws(StorageError) -> (file: PinnedDatabaseFile, applied: LogIndex) {
         let held = try file.hold(goesOn: goesOn)
         do throws(StorageError) {
             return (held, LogIndex(try held.number("SELECT idx FROM applied WHERE id = 1")))
@@ -122,7 +122,7 @@ package struct StagedStore: Sendable {
         // The copy arrived as one file. A write-ahead log beside it is from an interrupted call, perhaps for another
         // copy, and SQLite would read it into this one.
         try SmallFile.remove(sqliteLogs)
-        let file = try DatabaseFile(path: path, schema: CentreSchema.schema, owner: owner, promise: .durable)
+        let file = try DatabaseFile(path: path, schema: CentreSchema.schema, owner: owner, durability: .durable)
         let applied = try file.read { try CentreStore.applied($0) }
         guard applied == head.mark.index else {
             throw StorageError.damaged(

@@ -19,7 +19,7 @@ package import Wire
 package final class CentreStore: Sendable {
     let file: DatabaseFile
     package let index: NodeIndex
-    package let applying: ApplyNote
+    package let applying: ApplyCrashMarker
     package let cluster: [UInt8]
     let owner: FileOwner
     private let holder: CentreLawHolder
@@ -28,19 +28,19 @@ package final class CentreStore: Sendable {
     let blind: BlindIndexKey
     let opening: any BlockDecryptor
     let recent = Mutex(RecentRecords())
-    /// Anchors of some records that this process could not open in full (`UnreadRecords`).
+    /// Anchors of some records that this process could not open in full (`UnreadableRecords`).
     let seenUnread = Mutex<Set<Int64>>([])
     /// The first records of which a read could not decode an entry.
     let seenDamaged = Mutex<Set<Int64>>([])
     let names = Mutex(RecordNames())
     /// Table of likely pairs of records. After a failed transaction, the next one reads the table again.
-    let likeness = LikenessMemory()
-    let columns = PresentColumns()
-    let pendingNotes = PendingFactNotes()
+    let likeness = LikenessCache()
+    let columns = LiveFactColumns()
+    let pendingNotes = DirtyFactQueue()
     /// Last applied index whose decisions `law` contains.
     let settledIndex = Atomic<UInt64>(0)
     let recordCount = RecordCount()
-    let searchPairs = SearchPairMemory()
+    let searchPairs = WantedMatchCache()
     package let conflictIndex = ConflictIndex()
     private let indexTrouble = Mutex<StorageError?>(nil)
     /// Last record whose names this process has folded again by the current rules.
@@ -70,7 +70,8 @@ package final class CentreStore: Sendable {
         isReadOnly: Bool = false
     ) throws(StorageError) {
         let file = try DatabaseFile(
-            path: path, schema: CentreSchema.schema, owner: owner, promise: .durable, pageSize: CentreSchema.pageBytes,
+            path: path, schema: CentreSchema.schema, owner: owner, durability: .durable,
+            pageSize: CentreSchema.pageBytes,
             paced: true, isReadOnly: isReadOnly
         ) {
             // This check comes before the first change, even of the schema: an older program must still open the file.
@@ -80,7 +81,7 @@ package final class CentreStore: Sendable {
         let level = try file.read { try Self.level($0, highest: highest) }
         levelInForce = LevelInForce(max(level, .oldest), highest: highest)
         self.index = index
-        applying = ApplyNote(besideStore: path)
+        applying = ApplyCrashMarker(besideStore: path)
         cluster = owner.cluster
         self.owner = owner
         self.blind = blind
@@ -88,9 +89,9 @@ package final class CentreStore: Sendable {
         let base = NationLaw(
             catalogue: catalogue, at: max(level, .oldest), cluster: owner.cluster, authorities: authorities)
         let genesis = LogChain.genesis(cluster: owner.cluster, author: AuthorNumber.centre.number)
-        let law = try file.turn { connection in
+        let law = try file.transaction { connection in
             let law = CentreLaw(
-                try Self.law(base, verified, connection), persons: try PersonRules(readingFrom: connection))
+                try Self.law(base, verified, connection), persons: try PersonLinkingState(readingFrom: connection))
             for (_, table) in law.tables.sorted(by: { $0.key < $1.key }) { try table.make(in: connection) }
             if !isReadOnly {
                 try FactTable.dropIndexesOfDates(in: connection)
@@ -107,7 +108,7 @@ package final class CentreStore: Sendable {
             return law
         }
         holder = CentreLawHolder(law)
-        isUpgraded = try !file.read(PersonRules.areInForce)
+        isUpgraded = try !file.read(PersonLinkingState.areInForce)
         let isAnyClosed = try file.read { connection in
             let select = try connection.statement("SELECT EXISTS(SELECT 1 FROM closed)")
             defer { select.reset() }
@@ -121,7 +122,7 @@ package final class CentreStore: Sendable {
         let named = try file.read { try RecordNames(readingFrom: $0) }
         names.withLock { $0 = named }
         beginLikeness()
-        let sum = try file.read { try StateWalk.last($0) }
+        let sum = try file.read { try RollingStateDigest.last($0) }
         lastSums.withLock { $0 = sum.map { [$0] } ?? [] }
         if !isReadOnly {
             index.makeStoreDurable = { () throws(StorageError) in try CentreStore.makeDurable(file) }
@@ -135,7 +136,7 @@ package final class CentreStore: Sendable {
     private func fitCache() throws(StorageError) {
         let megabytes = 32 * min(4, 1 + Int(clamping: try SmallFile.length(file.path) >> 29))
         guard cacheMegabytes.exchange(megabytes, ordering: .relaxed) != megabytes else { return }
-        try file.turn(synced: false) { try $0.execute("PRAGMA cache_size=-\(megabytes * 1_000)") }
+        try file.transaction(synced: false) { try $0.execute("PRAGMA cache_size=-\(megabytes * 1_000)") }
     }
 
     /// Adds what the index still lacks after a start (`NodeIndex.lacks`). Entries can be applied only afterwards,
@@ -155,7 +156,7 @@ package final class CentreStore: Sendable {
         // After a start, the file does not know the mark of its last transaction.
         let applied = try file.read { try Self.applied($0) }
         // SQLite syncs only a transaction that has changed a page. A value that is replaced by itself changes none.
-        try file.turn(mark: applied.number) { connection in
+        try file.transaction(mark: applied.number) { connection in
             try connection.execute("UPDATE applied SET stamp = stamp + 1")
             try connection.execute("UPDATE applied SET stamp = stamp - 1")
         }
@@ -164,7 +165,7 @@ package final class CentreStore: Sendable {
     /// True if this process has opened the store before its persons were derived.
     package let isUpgraded: Bool
 
-    /// Last sums over the derived tables (`StateWalk`), which other voters compare with their own.
+    /// Last sums over the derived tables (`RollingStateDigest`), which other voters compare with their own.
     package var sums: [StateSum] { lastSums.withLock { $0 } }
 
     /// Law after the last committed transaction.
@@ -242,34 +243,34 @@ package final class CentreStore: Sendable {
 
     package var accounts: CentreAccounts { CentreAccounts(store: self, law: law) }
     package var check: CentreCheck { CentreCheck(store: self) }
-    package var doubts: CentreDoubts { CentreDoubts(store: self) }
-    package var duties: CentreDuties { CentreDuties(file: file, law: law) }
+    package var doubts: IntakeWarningList { IntakeWarningList(store: self) }
+    package var duties: ReportingObligations { ReportingObligations(file: file, law: law) }
     package var erasures: CentreErasures { CentreErasures(store: self) }
     package var facts: CentreFacts { CentreFacts(store: self) }
     package var findings: CentreFindingList { CentreFindingList(file: file, law: law) }
-    package var journal: CentreJournal { CentreJournal(store: self) }
+    package var journal: CentreAuditLog { CentreAuditLog(store: self) }
     package var outbox: CentreOutbox { CentreOutbox(store: self) }
     package var personalData: CentrePersonalData { CentrePersonalData(store: self) }
     package var proceedings: CentreProceedings { CentreProceedings(store: self) }
     package var punctuality: PunctualityCounts { PunctualityCounts(store: self, law: law) }
     package var records: CentreRecords { CentreRecords(store: self) }
-    package var refolding: CentreRefolding { CentreRefolding(store: self) }
+    package var refolding: WarningTermBackfill { WarningTermBackfill(store: self) }
     package var seating: CentreSeating { CentreSeating(file: file) }
     package var subjects: CentreSubjects { CentreSubjects(store: self) }
     package var texts: CentreTexts { CentreTexts(store: self) }
     package var tokens: CentreTokens { CentreTokens(file: file) }
-    package var unread: UnreadRecords { UnreadRecords(store: self) }
+    package var unread: UnreadableRecords { UnreadableRecords(store: self) }
 
     /// Returns counts of what waits for a decision.
     ///
     /// - Parameters:
     ///   - limit: number of cases at which a count ends.
     ///   - blocked: subjects whose cases are left out.
-    package func waiting(upTo limit: Int, except blocked: Set<SubjectNumber> = []) -> WaitingCounts {
-        WaitingCounts(store: self, limit: limit, blocked: blocked)
+    package func waiting(upTo limit: Int, except blocked: Set<SubjectNumber> = []) -> PendingDecisionCounts {
+        PendingDecisionCounts(store: self, limit: limit, blocked: blocked)
     }
 
-    package var tree: CentreTree { CentreTree(store: self) }
+    package var tree: CentreMerkleTree { CentreMerkleTree(store: self) }
 
     // MARK: What the role needs
 
@@ -292,7 +293,7 @@ package final class CentreStore: Sendable {
                 seats: log.completed(try CentreSeats(connection: connection).all()),
                 counters: try CentreCounters(connection: connection).ownSeries(),
                 stamp: Stamp(bits: UInt64(bitPattern: stamp.integer(0))), opening: opening,
-                nextDue: try Judging.nextDue(connection),
+                nextDue: try PendingRuleChecks.nextDue(connection),
                 log: CentreStart.Log(step: logStep, steps: log.stretches(of: logStep, applied: applied), store: size))
             start.level = try Self.level(connection, highest: levelInForce.highest)
             start.newest = levelInForce.highest
@@ -315,7 +316,7 @@ package final class CentreStore: Sendable {
             return !entries.allSatisfy(\.isAuditedRead)
         }
 
-        var changeOfPersons: SearchPairMemory.Change {
+        var changeOfPersons: WantedMatchCache.Change {
             guard case .proposal(_, let batch) = self else { return .nothing }
             switch batch.content {
             case .own(let entries):
@@ -377,7 +378,7 @@ package final class CentreStore: Sendable {
         // `recent` must keep no record of the undone transaction.
         let before = recent.withLock { $0 }
         defer { recent.withLock { $0 = before } }
-        try file.turn(synced: false) { connection in
+        try file.transaction(synced: false) { connection in
             try connection.execute("SAVEPOINT trial")
             try body(try CentreApply(store: self, connection: connection, isTrial: true))
             connection.endReads()
@@ -392,7 +393,8 @@ package final class CentreStore: Sendable {
         do {
             var last: UInt64?
             var recordChange: Int64 = 0
-            let (applied, indexing, names, table, law, sums) = try file.turn(synced: false, mark: last) { connection in
+            let (applied, indexing, names, table, law, sums) = try file.transaction(synced: false, mark: last) {
+                connection in
                 let work = try CentreApply(store: self, connection: connection)
                 let applied = try work.perform(entries) { try more() }
                 last = applied.entries.last?.mark.index.number

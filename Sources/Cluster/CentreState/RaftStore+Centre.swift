@@ -26,7 +26,7 @@ extension RaftStore {
         path: String, owner: FileOwner, founding: StoredState, store: DatabaseFile, use: Use,
         segmentBytes: Int = RaftSegment.bytes
     ) throws(StorageError) {
-        try FirstRaftLog.begin(at: path, owner: owner, founding: founding, store: store)
+        try RaftLogBootstrap.begin(at: path, owner: owner, founding: founding, store: store)
         let applied = try store.read { try CentreStore.applied($0) }
         try self.init(folder: path, owner: owner, applied: applied, use: use, segmentBytes: segmentBytes)
     }

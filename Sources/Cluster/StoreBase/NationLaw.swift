@@ -260,7 +260,7 @@ package struct NationLaw: Sendable {
         // what came later.
         let isProven = proven || EditionSource(text).level < level.number
         do throws(CatalogueDefect) {
-            if !isProven { try EditionProof(source: source, base: catalogue, today: today).requireSound() }
+            if !isProven { try EditionValidator(source: source, base: catalogue, today: today).requireSound() }
             return (kept, try RecentEditions.load(source))
         } catch {
             throw Refusal(code: "edition", reason: error.sentence, remedy: error.remedy)
@@ -326,7 +326,7 @@ extension NationLaw {
     /// Throws if an edition that unites two others has a defect.
     package func requireSound(uniting text: EditionText) throws(Refusal) {
         do throws(CatalogueDefect) {
-            try EditionProof(uniting: Self.source(of: text, at: level).source, in: catalogue).requireSound()
+            try EditionValidator(uniting: Self.source(of: text, at: level).source, in: catalogue).requireSound()
         } catch {
             throw Refusal(code: "edition", reason: error.sentence, remedy: error.remedy)
         }
@@ -339,7 +339,7 @@ extension NationLaw {
     }
 }
 
-extension EditionProof {
+extension EditionValidator {
     /// Checks an edition that unites a lost one with a later act. It can replace an edition that has begun. Later
     /// editions do not count: they can have begun too, and the centre names their gaps afterwards.
     package init(uniting source: EditionSource, in catalogue: Catalogue) {

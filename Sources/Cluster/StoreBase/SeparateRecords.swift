@@ -41,7 +41,7 @@ extension Array where Element: OpenedDocument {
 
     /// Returns true if the writes of an amendment refer to one of these documents.
     private func areReferenced(by writes: [Write]) -> Bool {
-        let entries = Set(LastingNames(self).resolved(writes).flatMap(\.replaces).map(\.at))
+        let entries = Set(StableEntryNames(self).resolved(writes).flatMap(\.replaces).map(\.at))
         return contains { entries.contains($0.at) }
     }
 

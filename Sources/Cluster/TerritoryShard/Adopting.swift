@@ -22,7 +22,7 @@ extension TerritoryStore {
         if !isTrial {
             // The adopted cards can need an edition that the centre has lost.
             let decisions = try other.file.read(LostActs.adoptable)
-            try file.turn { try LostActs.adopt(decisions, $0) }
+            try file.transaction { try LostActs.adopt(decisions, $0) }
         }
         try adoptAside(of: other, &adoption)
         let state = other.recovered
@@ -43,7 +43,7 @@ extension TerritoryStore {
     package func awaitDownlink() throws(StorageError) {
         var state = recovered
         state.awaitsDownlink = true
-        try file.turn { connection in
+        try file.transaction { connection in
             var writer = try TerritoryWriter(connection, seat: seat)
             try writer.save(state, author: seat.author)
         }
@@ -90,7 +90,7 @@ extension TerritoryStore {
         _ begun: inout Adoption
     ) throws(StorageError) {
         let before = (begunLog, begun)
-        (begunLog, begun) = try file.turn { connection in
+        (begunLog, begun) = try file.transaction { connection in
             var (log, adoption) = before
             var salt = salt
             let held = try connection.statement("SELECT bytes FROM entries WHERE at = ?")
@@ -105,7 +105,7 @@ extension TerritoryStore {
                     held.reset()
                     if log.isCommon { continue }
                 }
-                let entry = AsideEntry(
+                let entry = QuarantineEntry(
                     at: at, digest: log.chain.digest, salt: salt, bytes: bytes, seat: log.seat, confirmed: confirmed)
                 try adoption.take(entry, after: previous, &log.run, connection, of: seat)
             }
@@ -127,17 +127,17 @@ extension TerritoryStore {
 
     /// Copies the other copy's table `aside`, including moved entries, because waiting entries may refer to them.
     private func adoptAside(of other: TerritoryStore, _ begun: inout Adoption) throws(StorageError) {
-        var runs: [Int64: (run: AsideRun, before: Origin?)] = [:]
+        var runs: [Int64: (run: QuarantineRun, before: Origin?)] = [:]
         var last: Int64 = 0
         while true {
             let rows = try other.aside.all(after: last, limit: Self.rowsAtOnce)
             guard let end = rows.last else { return }
             last = end.row
             for row in rows where runs[row.source] == nil {
-                runs[row.source] = (AsideRun(), try other.aside.entry(beforeSource: row.source))
+                runs[row.source] = (QuarantineRun(), try other.aside.entry(beforeSource: row.source))
             }
             let before = (runs, begun)
-            (runs, begun) = try file.turn { connection in
+            (runs, begun) = try file.transaction { connection in
                 var (runs, adoption) = before
                 for row in rows {
                     guard var (run, previous) = runs[row.source] else { continue }
@@ -159,7 +159,7 @@ private struct AdoptedLog {
     let former: Origin?
     var chain = LogChain(index: 0, digest: Digest.of([]))
     var isCommon = true
-    var run = AsideRun()
+    var run = QuarantineRun()
 
     /// Last entry so far. Before the first entry, it is that of the former log.
     var end: Origin {
@@ -179,12 +179,12 @@ package struct Adoption: Sendable {
     }
 
     fileprivate mutating func take(
-        _ entry: AsideEntry, after before: Origin?, _ run: inout AsideRun, _ connection: Connection,
+        _ entry: QuarantineEntry, after before: Origin?, _ run: inout QuarantineRun, _ connection: Connection,
         of seat: TerritorySeat
     ) throws {
         let isNew =
             try isTrial
-            ? !AsideRows.holds(entry, connection) : run.insert(entry, after: before, connection, of: seat)
+            ? !QuarantineRows.holds(entry, connection) : run.insert(entry, after: before, connection, of: seat)
         if isNew { count += 1 }
     }
 }

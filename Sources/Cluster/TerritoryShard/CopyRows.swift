@@ -13,7 +13,8 @@ extension TerritoryStore {
             let entries = try readLog(
                 of: first.author, from: first.index, maximumBytes: maximumBytes, maximumEntries: count)
             return .copyRead(session, first: first, entries: entries)
-        case .numbers(let session, let last): return .toldRead(session, try told(of: last.author, after: last.index))
+        case .numbers(let session, let last):
+            return .receivedNumbersRead(session, try told(of: last.author, after: last.index))
         }
     }
 
@@ -27,7 +28,7 @@ extension TerritoryStore {
     /// Notes entries that could not be read. The table is created with its first row, as `other_log` is.
     func noteUnread(_ addresses: [LogAddress]) throws(StorageError) {
         guard !addresses.isEmpty else { return }
-        try file.turn { connection in
+        try file.transaction { connection in
             try connection.statement("CREATE TABLE IF NOT EXISTS unread_copy(at INTEGER PRIMARY KEY)").run()
             let insert = try connection.statement("INSERT OR IGNORE INTO unread_copy(at) VALUES(?)")
             for at in addresses { try insert.run(at.packed) }
@@ -36,7 +37,7 @@ extension TerritoryStore {
 
     func forgetUnread(_ addresses: [LogAddress]) throws(StorageError) {
         guard !addresses.isEmpty else { return }
-        try file.turn { connection in
+        try file.transaction { connection in
             let delete = try connection.statement("DELETE FROM unread_copy WHERE at = ?")
             for at in addresses { try delete.run(at.packed) }
         }

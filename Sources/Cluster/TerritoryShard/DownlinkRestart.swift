@@ -5,7 +5,7 @@ package import Storage
 extension TerritoryStore {
     /// Lets the centre send the whole downlink again. Its items bring the keys of other authors' blocks.
     package func restartDownlink() throws(StorageError) {
-        try file.turn { connection in
+        try file.transaction { connection in
             try connection.execute("UPDATE state SET downlink = 0")
             // Notices have no address, so the shard could not recognise repeated ones.
             try connection.execute("DELETE FROM notices WHERE id > 0")

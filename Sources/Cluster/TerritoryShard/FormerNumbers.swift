@@ -15,7 +15,7 @@ struct FormerNumbers {
     let seat: TerritorySeat
 
     /// Keeps the numbers of an entry that is set aside, and those of its earlier places.
-    func insert(_ aside: AsideEntry, _ entry: Entry) throws {
+    func insert(_ aside: QuarantineEntry, _ entry: Entry) throws {
         guard case .document(let document) = entry.body else { return }
         let root = RootEntry(entry, at: aside.at, digest: aside.digest, bytes: aside.bytes).origin
         try insert(entry.formerPlaces + [aside.place(of: document)], kind: document.kind, of: root)
@@ -72,13 +72,13 @@ struct FormerNumbers {
     }
 
     /// Reads the entries that a program of an older level has set aside.
-    func readOlder(formers: [FormerProgress]) throws {
+    func readOlder(formers: [LogCopyProgress]) throws {
         let select = try connection.statement(
-            "\(AsideRows.columns) FROM aside WHERE seat IS NULL ORDER BY id LIMIT 1000")
+            "\(QuarantineRows.columns) FROM aside WHERE seat IS NULL ORDER BY id LIMIT 1000")
         let update = try connection.statement("UPDATE aside SET seat = ? WHERE id = ?")
         while true {
-            var rows: [AsideEntry] = []
-            while try select.next() { rows.append(try AsideRows.read(select, connection)) }
+            var rows: [QuarantineEntry] = []
+            while try select.next() { rows.append(try QuarantineRows.read(select, connection)) }
             select.reset()
             if rows.isEmpty { return }
             for var row in rows {
@@ -90,7 +90,7 @@ struct FormerNumbers {
     }
 }
 
-extension AsideEntry {
+extension QuarantineEntry {
     /// The place of a document in the log from which it was removed.
     func place(of document: DocumentEntry) -> FormerPlace {
         FormerPlace(at: at, seat: seat, provisional: document.number, confirmed: confirmed)
@@ -99,7 +99,7 @@ extension AsideEntry {
 
 extension TerritorySeat {
     /// Returns the number of the seat that an author of this territory has. Nil if the centre has lost that seat.
-    func number(of author: AuthorNumber, _ formers: [FormerProgress]) -> UInt32? {
+    func number(of author: AuthorNumber, _ formers: [LogCopyProgress]) -> UInt32? {
         author == self.author ? seat : formers.first { $0.author == author }?.seat
     }
 }

@@ -17,7 +17,7 @@ extension TerritoryWriter {
         try insert.run(origin.at.packed, origin.digest, at.packed)
     }
 
-    func save(_ former: FormerProgress) throws {
+    func save(_ former: LogCopyProgress) throws {
         let save = try connection.statement(
             """
             INSERT OR REPLACE INTO former(author, seat, held, digest, local, goal, told) VALUES(?, ?, ?, ?, ?, ?, ?)
@@ -44,7 +44,7 @@ extension TerritoryWriter {
         var chain = LogChain(
             index: common.index,
             digest: try LogRows.digest(connection, seat: past, at: common.index, from: before))
-        var run = AsideRun()
+        var run = QuarantineRun()
         while chain.index < last {
             let entries = try LogRows.read(
                 connection, author: common.author, from: chain.index + 1, maximumBytes: 1 << 20,
@@ -57,7 +57,7 @@ extension TerritoryWriter {
                     at: LogAddress(author: common.author, index: chain.index), digest: chain.digest.bytes)
                 chain.extend(bytes)
                 let at = LogAddress(author: common.author, index: chain.index)
-                let entry = AsideEntry(
+                let entry = QuarantineEntry(
                     at: at, digest: chain.digest, salt: try salt(of: at), bytes: bytes, seat: number,
                     confirmed: isCopy ? nil : try ReceiptRows.confirmed(at, connection))
                 _ = try run.insert(entry, after: before, connection, of: seat)
@@ -128,7 +128,7 @@ enum TerritorySeating {
         for former in formers {
             var progress =
                 held.first { $0.author.number == former.author }
-                ?? FormerProgress(
+                ?? LogCopyProgress(
                     author: AuthorNumber(former.author), seat: former.seat, held: 0,
                     digest: LogChain.genesis(cluster: seat.cluster, author: former.author).digest, local: 0, goal: 0,
                     told: 0)
@@ -150,7 +150,7 @@ enum TerritorySeating {
         try writer.save(state, author: seat.author)
     }
 
-    static func formers(_ connection: Connection) throws -> [FormerProgress] {
+    static func formers(_ connection: Connection) throws -> [LogCopyProgress] {
         var logs = try connection.rows(
             "SELECT author, seat, held, digest, local, goal, told FROM former ORDER BY author"
         ) {
@@ -158,7 +158,7 @@ enum TerritorySeating {
             guard let digest = Digest(select.bytes(3)) else {
                 throw StorageError.damaged(file: connection.file, what: "the digest of a former log")
             }
-            return FormerProgress(
+            return LogCopyProgress(
                 author: AuthorNumber(UInt32(clamping: select.integer(0))),
                 seat: UInt32(clamping: select.integer(1)),
                 held: EntryIndex(select.integer(2)), digest: digest, local: EntryIndex(select.integer(4)),

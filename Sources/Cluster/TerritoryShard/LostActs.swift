@@ -136,11 +136,12 @@ enum LostActs {
     /// Returns the decisions as items of a report, divided into messages, in the order in which the centre made them.
     static func messages(_ connection: Connection) throws -> [[[UInt8]]] {
         var messages: [[[UInt8]]] = []
-        var size = UplinkLimits.toldBytes
+        var size = UplinkLimits.numberReportBytes
         for row in try rows(in: 0..<end, connection) {
             let at = LogAddress(author: .centre, index: row.index)
             let item = DownlinkItem.entry(ForeignEntry(at: at, bytes: row.bytes, nonceSalt: 0, granted: [])).encoded()
-            if size + item.count > UplinkLimits.toldBytes || messages.last?.count == UplinkLimits.downlinkItems {
+            if size + item.count > UplinkLimits.numberReportBytes || messages.last?.count == UplinkLimits.downlinkItems
+            {
                 messages.append([])
                 size = 0
             }

@@ -13,7 +13,7 @@ extension TerritoryWriter {
     mutating func setAsideDocuments(ofCentreAfter last: LogAddress) throws {
         let end = LogAddress(author: last.author, index: (1 << 40) - 1).packed
         let territory = Array(seat.territory.utf8)
-        let lost: [AsideEntry] = try connection.rows(
+        let lost: [QuarantineEntry] = try connection.rows(
             """
             SELECT entries.at, bytes, salt, confirmed FROM entries LEFT JOIN salts ON salts.at = entries.at
                 LEFT JOIN held ON held.at = entries.at
@@ -23,12 +23,12 @@ extension TerritoryWriter {
             let bytes = row.bytes(1)
             // No territory has the digests of the centre's log. This one names the territory, because each holder
             // brings back a copy. The centre merges them, as if an agency had sent the document to several territories.
-            return AsideEntry(
+            return QuarantineEntry(
                 at: LogAddress(packed: row.integer(0)), digest: Digest.of(territory + bytes),
                 salt: UInt64(bitPattern: row.optionalInteger(2) ?? 0), bytes: bytes, seat: 0,
                 confirmed: row.optionalInteger(3).map { Serial(packed: $0) })
         }
-        var run = AsideRun()
+        var run = QuarantineRun()
         for entry in lost { _ = try run.insert(entry, after: nil, connection, of: seat) }
         try reopen(without: last.packed + 1...end)
         // The recovered centre gives the addresses to other entries.

@@ -35,7 +35,7 @@ final class MovedNumbers: Sendable {
     ///
     /// - Parameter isMoving: returns true if the entry with this first address moves in the same turn.
     func present(
-        _ old: String, namedBy row: AsideEntry, _ isMoving: (Origin) -> Bool
+        _ old: String, namedBy row: QuarantineEntry, _ isMoving: (Origin) -> Bool
     ) throws(StorageError) -> String? {
         guard let number = ProvisionalNumber(old), number.territory == store.seat.territory,
             number.seat == seat(of: row.at.author)

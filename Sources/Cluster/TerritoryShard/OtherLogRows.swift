@@ -15,7 +15,7 @@ struct OtherLogRows {
         get throws { try connection.holds("SELECT 1 FROM sqlite_schema WHERE name = 'other_log'") }
     }
 
-    func save(_ log: FormerProgress) throws {
+    func save(_ log: LogCopyProgress) throws {
         let author = Int64(log.author.number)
         guard log.kind != .continued else {
             if try exists { try connection.statement("DELETE FROM other_log WHERE author = ?").run(author) }
@@ -34,14 +34,14 @@ struct OtherLogRows {
     }
 
     /// Adds the stored facts to rows of the table `former`.
-    func complete(_ logs: inout [FormerProgress]) throws {
+    func complete(_ logs: inout [LogCopyProgress]) throws {
         guard !logs.isEmpty, try exists else { return }
         let select = try connection.statement(
             "SELECT author, kind, name, key, frontier, frontier_digest, acknowledged FROM other_log")
         defer { select.reset() }
         while try select.next() {
             guard let place = logs.firstIndex(where: { $0.author.number == select.integer(0) }),
-                let kind = FormerProgress.Kind(rawValue: UInt8(clamping: select.integer(1)))
+                let kind = LogCopyProgress.Kind(rawValue: UInt8(clamping: select.integer(1)))
             else { throw StorageError.damaged(file: connection.file, what: "the row of another node's log") }
             (logs[place].kind, logs[place].name, logs[place].key) = (kind, select.text(2), Digest(select.bytes(3)))
             logs[place].frontier = Digest(select.bytes(5)).map {

@@ -147,7 +147,7 @@ extension TerritoryStore {
                 items.append(item)
                 bytes += item.count
                 through = last
-                if bytes >= UplinkLimits.toldBytes || items.count == UplinkLimits.downlinkItems {
+                if bytes >= UplinkLimits.numberReportBytes || items.count == UplinkLimits.downlinkItems {
                     all.append(
                         Uplink.ReceivedNumbers(
                             author: author.number, through: through, items: items, isLast: false))

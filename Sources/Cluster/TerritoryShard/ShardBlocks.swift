@@ -30,7 +30,7 @@ package struct ShardBlocks {
     ///   - document: nil for an access entry.
     package func damage(
         among unopened: [SealedBlock], of document: DocumentEntry?, at: LogAddress
-    ) throws(StorageError) -> UnreadCause? {
+    ) throws(StorageError) -> UnreadableCause? {
         for block in unopened {
             let cause = opener.cause(of: block, in: document, by: at.author, law.catalogue)
             guard try !isDestroyed(block, of: document, at: at, hasKey: cause != .missingKey) else { continue }

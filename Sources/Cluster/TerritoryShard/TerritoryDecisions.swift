@@ -33,7 +33,7 @@ extension TerritoryStore {
     /// because each needs a sync.
     package func mark(_ decisions: [(at: LogAddress, refused: String?)]) throws(StorageError) {
         guard !decisions.isEmpty else { return }
-        try file.turn { connection in
+        try file.transaction { connection in
             let update = try connection.statement("UPDATE decisions SET refused = ? WHERE at = ?")
             for (at, refused) in decisions {
                 try update.run(refused, at.packed)
@@ -90,7 +90,7 @@ extension TerritoryStore {
     /// Returns the decisions that the centre has lost and not decided again.
     private func lostDecisions(beside nation: NationLaw) throws(StorageError) -> [Decision] {
         guard recovered.hasLostDecisions else { return [] }
-        return try file.turn { connection in
+        return try file.transaction { connection in
             try LostActs.settle(hasDownlink: !recovered.awaitsDownlink, connection) { decision in
                 decision.editionText.map { !nation.readsCards(of: $0) } ?? false
             }

@@ -49,7 +49,7 @@ package struct TerritoryIndexing: Sendable {
 
     /// Syncs everything that was committed so far. Turns that only receive are not synced by themselves.
     private static func makeDurable(_ file: DatabaseFile) throws(StorageError) {
-        try file.turn { connection in
+        try file.transaction { connection in
             // SQLite syncs only a transaction that has changed a page.
             try connection.execute("UPDATE state SET stamp = stamp + 1")
             try connection.execute("UPDATE state SET stamp = stamp - 1")
@@ -266,7 +266,7 @@ package struct TerritoryIndexing: Sendable {
             if case .document(let document) = one.entry.body, let id = one.identity {
                 let identity = document.indexKey(beside: known[id])
                 if let later = known[identity]?.at, later != one.at, isOwn(one.at),
-                    try store.file.read({ try LaterCopies(connection: $0).contains(later, after: one.at) })
+                    try store.file.read({ try DuplicateArrivalOrder(connection: $0).contains(later, after: one.at) })
                 {
                     known[identity] = nil
                 }

@@ -14,7 +14,7 @@ package struct StoredEntry: Hashable, Sendable {
     package var nonceSalt: UInt64?
     /// Confirmed number. Nil until the centre has sent it.
     package var confirmed: Serial?
-    package var findings: [TakenFinding]
+    package var findings: [ReceivedFinding]
 }
 
 extension TerritoryStore {
@@ -250,10 +250,10 @@ extension TerritoryStore {
 
     /// Returns a page of the open findings that the centre has sent: errors first, then by address.
     package func openFindings(
-        code: String?, after last: TakenFinding?, limit: Int
-    ) throws(StorageError) -> [TakenFinding] {
+        code: String?, after last: ReceivedFinding?, limit: Int
+    ) throws(StorageError) -> [ReceivedFinding] {
         try file.read { connection in
-            var found: [TakenFinding] = []
+            var found: [ReceivedFinding] = []
             for severity in Finding.Severity.allCases.reversed()
             where severity.rawValue <= last?.severity.rawValue ?? .max {
                 let start = last?.severity == severity ? last : nil
@@ -265,7 +265,7 @@ extension TerritoryStore {
                     """, Int64(severity.rawValue), code, start?.at.packed ?? 0, start?.code ?? "", start?.field ?? "",
                     Int64(limit - found.count)
                 ) { row in
-                    TakenFinding(
+                    ReceivedFinding(
                         at: LogAddress(packed: row.integer(0)), code: row.text(1), field: row.text(2),
                         severity: severity)
                 }
@@ -334,12 +334,12 @@ extension TerritoryStore {
         return UInt64(bitPattern: select.integer(1))
     }
 
-    private func findings(_ address: LogAddress, _ connection: Connection) throws -> [TakenFinding] {
+    private func findings(_ address: LogAddress, _ connection: Connection) throws -> [ReceivedFinding] {
         return try connection.rows(
             "SELECT code, field, severity FROM findings WHERE at = ? ORDER BY code, field", address.packed
         ) { select in
             guard let severity = Finding.Severity(rawValue: UInt8(clamping: select.integer(2))) else { return nil }
-            return TakenFinding(at: address, code: select.text(0), field: select.text(1), severity: severity)
+            return ReceivedFinding(at: address, code: select.text(0), field: select.text(1), severity: severity)
         }
     }
 }

@@ -12,7 +12,7 @@ extension TerritoryStore: DirectoryMarkKeeping {
     }
 
     package func keep(_ place: InodeMark?) throws(StorageError) {
-        try file.turn { connection in
+        try file.transaction { connection in
             guard let place else { return try connection.execute("DELETE FROM place") }
             let save = try connection.statement(
                 "INSERT OR REPLACE INTO place(id, inode, born, written) VALUES(1, ?, ?, ?)")

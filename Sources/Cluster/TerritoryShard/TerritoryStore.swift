@@ -20,22 +20,22 @@ package final class TerritoryStore: Sendable {
     let file: DatabaseFile
     let disputable = Mutex(DiscrepancyCandidates())
     let undecodable = Mutex<Set<LogAddress>>([])
-    /// Last index of the own log that this node has acknowledged (`ReportedMark`). If the stored log is shorter, the
-    /// store was replaced by an older copy or has lost entries, and the role refuses to continue it.
+    /// Last index of the own log that this node has acknowledged (`AcknowledgedIndexFile`). If the stored log is
+    /// shorter, the store was replaced by an older copy or has lost entries, and the role refuses to continue it.
     package let toldIndex: EntryIndex
-    private let toldMark: ReportedMark
+    private let toldMark: AcknowledgedIndexFile
     let hasTermIndex: Bool
     private let level: LevelInForce
     private let memory: Mutex<TerritoryWriter.Memory>
-    private let logs: Mutex<[FormerProgress]>
+    private let logs: Mutex<[LogCopyProgress]>
 
     /// Logs of the territory's other seats, as of the last commit. A partner can join while the node runs.
-    package var formers: [FormerProgress] { logs.withLock { $0 } }
+    package var formers: [LogCopyProgress] { logs.withLock { $0 } }
 
     /// Opens or creates the shard, and checks that the end of the log matches the stored state.
     ///
     /// - Parameters:
-    ///   - path: path of `store.sqlite`. The file `told` beside it holds the `ReportedMark`.
+    ///   - path: path of `store.sqlite`. The file `told` beside it holds the `AcknowledgedIndexFile`.
     ///   - formers: logs of the territory's earlier seats; empty for the first seat.
     ///   - level: level of the centre's group.
     ///   - isReadOnly: true for a command that only reads: no node has the shard open, and the file stays unchanged.
@@ -47,14 +47,14 @@ package final class TerritoryStore: Sendable {
         self.level = level
         let owner = FileOwner(cluster: seat.cluster, node: "territory \(seat.territory)")
         let file = try DatabaseFile(
-            path: path, schema: TerritorySchema.schema, owner: owner, promise: .durable, isReadOnly: isReadOnly)
+            path: path, schema: TerritorySchema.schema, owner: owner, durability: .durable, isReadOnly: isReadOnly)
         self.file = file
         let folder = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
-        let toldMark = try ReportedMark(path: folder + "told", isReadOnly: isReadOnly)
+        let toldMark = try AcknowledgedIndexFile(path: folder + "told", isReadOnly: isReadOnly)
         self.toldMark = toldMark
         if !formers.isEmpty {
             let mark = formers.map { [toldMark] in toldMark.lastAcknowledged(by: $0.author) }.max() ?? 0
-            try file.turn { try TerritorySeating.settle($0, seat, formers, told: mark) }
+            try file.transaction { try TerritorySeating.settle($0, seat, formers, told: mark) }
         }
         let (state, memory) = try file.read { connection in
             (try TerritoryRecovery.state(connection, seat: seat), try TerritoryWriter.Memory(connection))
@@ -62,15 +62,17 @@ package final class TerritoryStore: Sendable {
         self.memory = Mutex(memory)
         logs = Mutex(state.formers)
         if try file.read(FormerNumbers.areUnread) {
-            try file.turn { try FormerNumbers(connection: $0, seat: seat).readOlder(formers: state.formers) }
+            try file.transaction { try FormerNumbers(connection: $0, seat: seat).readOlder(formers: state.formers) }
         }
-        if !isReadOnly { try AsideEntries(file: file, seat: seat).completeUndecoded() }
-        if !isReadOnly, try file.read(KindIndex.isMissing) { try file.turn(synced: false) { try KindIndex.make($0) } }
+        if !isReadOnly { try QuarantineEntries(file: file, seat: seat).completeUndecoded() }
+        if !isReadOnly, try file.read(KindIndex.isMissing) {
+            try file.transaction(synced: false) { try KindIndex.make($0) }
+        }
         if !isReadOnly, try !file.read(EntryTermIndex.exists) {
-            try file.turn(synced: false) { try EntryTermIndex(connection: $0).create() }
+            try file.transaction(synced: false) { try EntryTermIndex(connection: $0).create() }
         }
         for index in [ReceiptRows.batchIndex, Self.noticeIndex] where !isReadOnly {
-            try file.turn(synced: false) { try $0.execute(index) }
+            try file.transaction(synced: false) { try $0.execute(index) }
         }
         hasTermIndex = try file.read(EntryTermIndex.exists)
         toldIndex = toldMark.lastAcknowledged(by: seat.author.number)
@@ -85,7 +87,7 @@ package final class TerritoryStore: Sendable {
     package func commit(_ turn: TerritoryTurn) throws(StorageError) {
         guard !turn.storesNothing else { return }
         let before = memory.withLock { $0 }
-        let (after, amended, hasDeleted) = try file.turn(synced: turn.isDurable) { connection in
+        let (after, amended, hasDeleted) = try file.transaction(synced: turn.isDurable) { connection in
             var writer = try TerritoryWriter(connection, seat: seat, memory: before)
             for entry in turn.appended { try writer.append(entry) }
             for item in turn.taken {
@@ -102,8 +104,8 @@ package final class TerritoryStore: Sendable {
                 try writer.save(state, author: seat.author)
             }
             if writer.journalEntries > 0 {
-                try JournalIndex(connection: connection)
-                    .advance(by: writer.journalEntries + JournalIndex.stepEntries, in: seat.territory)
+                try AuditLogIndex(connection: connection)
+                    .advance(by: writer.journalEntries + AuditLogIndex.stepEntries, in: seat.territory)
             }
             try EntryTermIndex(connection: connection).advance(after: turn.appended, taken: turn.taken.count)
             return (writer.memory, writer.amended, writer.hasDeleted)
@@ -135,7 +137,7 @@ package final class TerritoryStore: Sendable {
     /// - Returns: the held file, which the caller closes, and the last entry of the own log in it.
     package func hold(
         goesOn: () throws(StorageError) -> Void = {}
-    ) throws(StorageError) -> (file: HeldFile, last: EntryIndex) {
+    ) throws(StorageError) -> (file: PinnedDatabaseFile, last: EntryIndex) {
         let held = try file.hold(goesOn: goesOn)
         do throws(StorageError) {
             return (held, try held.number("SELECT last FROM state WHERE id = 1"))
@@ -148,7 +150,7 @@ package final class TerritoryStore: Sendable {
     /// True if an amendment may have arrived before the opening of its record.
     var hasUnlinked: Bool { memory.withLock { $0.hasUnlinked } }
 
-    package var aside: AsideEntries { AsideEntries(file: file, seat: seat) }
+    package var aside: QuarantineEntries { QuarantineEntries(file: file, seat: seat) }
 
     func kindNumber(_ kind: String) -> Int64? {
         memory.withLock { $0.kinds[kind] }

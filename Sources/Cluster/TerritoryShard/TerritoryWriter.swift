@@ -133,7 +133,7 @@ struct TerritoryWriter {
         try insertEntry.run(appended.at.packed, appended.bytes)
         guard case .document(let entry) = appended.entry.body else { return }
         if entry.act.opens, let first = appended.indexed?.document, first.at != appended.at, first.at != first.opening {
-            try LaterCopies(connection: connection).insert(appended.at, after: first.at)
+            try DuplicateArrivalOrder(connection: connection).insert(appended.at, after: first.at)
         }
         let act = Int64(entry.act.rawValue)
         if memory.hasReopened, let opening = try reopened(entry.record) {
@@ -169,13 +169,13 @@ struct TerritoryWriter {
         try delete.run(Int64(bitPattern: record.high), Int64(bitPattern: record.low))
     }
 
-    private func insert(_ finding: TakenFinding) throws {
+    private func insert(_ finding: ReceivedFinding) throws {
         let insert = try connection.statement(
             "INSERT OR REPLACE INTO findings(at, code, field, severity) VALUES(?, ?, ?, ?)")
         try insert.run(finding.at.packed, finding.code, finding.field, Int64(finding.severity.rawValue))
     }
 
-    private func delete(_ finding: TakenFinding) throws {
+    private func delete(_ finding: ReceivedFinding) throws {
         let delete = try connection.statement("DELETE FROM findings WHERE at = ? AND code = ? AND field = ?")
         try delete.run(finding.at.packed, finding.code, finding.field)
     }

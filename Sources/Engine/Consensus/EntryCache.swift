@@ -80,11 +80,11 @@ struct EntryCache: Hashable, Sendable {
     }
 
     /// Removes the oldest entries up to the first that must stay.
-    private mutating func drop(while isToGo: (RaftEntry) -> Bool) {
+    private mutating func drop(while shouldDrop: (RaftEntry) -> Bool) {
         var whole = 0
         search: for block in blocks {
             for (offset, entry) in block.enumerated() {
-                if isToGo(entry) {
+                if shouldDrop(entry) {
                     cost -= entry.cost
                 } else {
                     blocks[whole].removeFirst(offset)

@@ -56,7 +56,7 @@ package struct Progress: Hashable, Sendable {
 
     /// True if the leader keeps the log for this member. The previous check-quorum interval counts as well, because
     /// right after a check no member has answered yet.
-    var isHeard: Bool { active || wasCounted }
+    var isRecentlyActive: Bool { active || wasCounted }
 
     /// True if the member has answered Raft within the last three seconds. An open connection proves less: it stays
     /// open even if the member's disk hangs. A member that has acknowledged nothing to this leader has one check-quorum
@@ -135,7 +135,7 @@ package struct Progress: Hashable, Sendable {
     /// Handles the response to a heartbeat, which can overtake an acknowledgement. After two responses without an
     /// acknowledgement, a message is lost or the disk is slow. A probe is then repeated, and a stream is followed by an
     /// empty append, to which the follower answers with what it lacks. Neither contains entries.
-    mutating func heardHeartbeat(last: LogIndex) {
+    mutating func receivedHeartbeatResponse(last: LogIndex) {
         silentHeartbeats += 1
         guard silentHeartbeats >= 2 else { return }
         silentHeartbeats = 0

@@ -16,12 +16,13 @@ package struct RaftMessage: Hashable, Sendable {
 
     package enum Body: Hashable, Sendable {
         /// Request for a pre-vote in the term after the sender's (thesis §9.6). It changes nothing at either end.
-        case askPreVote(last: LogPosition)
-        /// Answer to `askPreVote`. The message's term is the requested one if `granted`, otherwise the sender's own.
+        case requestPreVote(last: LogPosition)
+        /// Answer to `requestPreVote`. The message's term is the requested one if `granted`, otherwise the sender's
+        /// own.
         case preVote(granted: Bool)
         /// Request for a vote in the sender's term (thesis §3.4). With `transfer`, the leader itself has caused the
         /// election (thesis §3.10), so voters can grant it even while the leader is active.
-        case askVote(last: LogPosition, transfer: Bool)
+        case requestVote(last: LogPosition, transfer: Bool)
         case vote(granted: Bool)
         case append(Append)
         /// The sender durably stores the leader's log up to this index.
@@ -30,14 +31,14 @@ package struct RaftMessage: Hashable, Sendable {
         /// entry that the leader may have, too.
         case appendRefused(at: LogIndex, hint: LogPosition)
         case heartbeat(Heartbeat)
-        case heartbeatHeard(round: UInt64)
+        case heartbeatResponse(round: UInt64)
         /// Tells an old leader that a higher term exists. The leader then steps down.
         case staleTerm
         /// Head of a snapshot. Its data travel separately. The host delivers this message when they are complete and
         /// verified.
         case snapshot(SnapshotHead)
         /// Request to become a candidate at once (thesis §3.10).
-        case standNow
+        case timeoutNow
     }
 
     /// Consecutive entries after `previous`; none in a probe without entries (thesis §3.5).
@@ -47,27 +48,27 @@ package struct RaftMessage: Hashable, Sendable {
         /// The leader's commit index. The follower commits no further than the last entry that this message matches.
         package var commit: LogIndex
         /// Last index that the receiver has acknowledged to this leader. If its log ends before, it has lost data.
-        package var told: LogIndex
+        package var acknowledged: LogIndex
 
-        package init(previous: LogPosition, entries: [RaftEntry], commit: LogIndex, told: LogIndex) {
+        package init(previous: LogPosition, entries: [RaftEntry], commit: LogIndex, acknowledged: LogIndex) {
             self.previous = previous
             self.entries = entries
             self.commit = commit
-            self.told = told
+            self.acknowledged = acknowledged
         }
     }
 
     package struct Heartbeat: Hashable, Sendable {
         /// The leader's commit index, limited to entries that the receiver has acknowledged.
         package var commit: LogIndex
-        package var told: LogIndex
+        package var acknowledged: LogIndex
         /// The leader's round of reads (thesis §6.4). It only rises within a term, so a late response proves nothing
         /// new.
         package var round: UInt64
 
-        package init(commit: LogIndex, told: LogIndex, round: UInt64) {
+        package init(commit: LogIndex, acknowledged: LogIndex, round: UInt64) {
             self.commit = commit
-            self.told = told
+            self.acknowledged = acknowledged
             self.round = round
         }
     }

@@ -24,17 +24,17 @@ extension Replica {
             tickAsLeader()
             return
         }
-        ticksSinceHeard += 1
+        electionElapsed += 1
         let alone = membership.isSoleVoter(id) && role == .follower
-        if alone || ticksSinceHeard >= electionTicks, !awaitsOwnVote {
+        if alone || electionElapsed >= electionTicks, !awaitsOwnVote {
             campaign()
         }
     }
 
     /// Rule 8.
-    mutating func lostLine(to peer: ReplicaID) {
+    mutating func lostConnection(to peer: ReplicaID) {
         guard role == .follower, leader == peer else { return }
-        ticksSinceHeard = max(ticksSinceHeard, limits.electionTicks)
+        electionElapsed = max(electionElapsed, limits.electionTicks)
     }
 
     /// Rule 9.
@@ -42,20 +42,20 @@ extension Replica {
         if let place = leading?.place(of: peer) {
             leading?.followers[place].isReachable = true
         } else if role == .follower, leader == peer, ticksOfLongMessage < limits.messageTicks {
-            ticksOfLongMessage += ticksSinceHeard
-            ticksSinceHeard = 0
+            ticksOfLongMessage += electionElapsed
+            electionElapsed = 0
         }
     }
 
     /// True while a candidate with a slow disk waits for its own vote. Another election would only add a write before
     /// it.
-    private var awaitsOwnVote: Bool { promises.contains { $0.deed == .ownVote(term) } }
+    private var awaitsOwnVote: Bool { deferredEffects.contains { $0.action == .ownVote(term) } }
 
     private mutating func tickAsLeader() {
         leading?.ticksSinceHeartbeat += 1
         leading?.ticksSinceQuorumCheck += 1
         if let leading, leading.ticksSinceQuorumCheck >= limits.electionTicks {
-            guard hearsQuorum else {
+            guard isQuorumActive else {
                 return follow(nil, in: term)
             }
             self.leading?.ticksSinceQuorumCheck = 0
@@ -70,7 +70,7 @@ extension Replica {
         }
     }
 
-    var hearsQuorum: Bool {
+    var isQuorumActive: Bool {
         guard let leading else { return false }
         return Quorum.holds(membership) { member in
             member == id || leading.followers.contains { $0.id == member && $0.countsForQuorum(limits) }
@@ -91,7 +91,7 @@ extension Replica {
         ballot.count(id, granted: true)
         role = .preCandidate(ballot)
         for peer in otherVoters {
-            sendOnceStored(.askPreVote(last: log.lastMark), to: peer)
+            sendOnceStored(.requestPreVote(last: log.lastMark), to: peer)
         }
     }
 
@@ -109,7 +109,7 @@ extension Replica {
         role = .candidate(Ballot())
         deferUntilStored(.ownVote(term))
         for peer in otherVoters {
-            sendOnceStored(.askVote(last: log.lastMark, transfer: transfer), to: peer)
+            sendOnceStored(.requestVote(last: log.lastMark, transfer: transfer), to: peer)
         }
     }
 
@@ -121,9 +121,9 @@ extension Replica {
         // A leader that asks for votes has stepped down, although bytes of its last long message may still arrive.
         if message.from == leader, message.term >= term, ticksOfLongMessage > 0 {
             ticksOfLongMessage = limits.messageTicks
-            lostLine(to: message.from)
+            lostConnection(to: message.from)
         }
-        guard !membership.isEmpty, !hearsLeader else { return }
+        guard !membership.isEmpty, !hasActiveLeader else { return }
         if memberships.membership(at: commit).isRetired(message.from) {
             return drop(message, .retiredSender)
         }
@@ -160,7 +160,7 @@ extension Replica {
             vote = message.from
             unwritten.hardState = true
         }
-        ticksSinceHeard = 0
+        electionElapsed = 0
         sendOnceStored(.vote(granted: true), to: message.from)
     }
 

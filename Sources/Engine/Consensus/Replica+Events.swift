@@ -133,7 +133,7 @@ extension Replica {
     /// Loss or damage of this node's own data.
     package enum Damage: Hashable, Sendable, Error {
         /// The log ends before an entry that this node has acknowledged.
-        case logShorterThanTold(last: LogIndex, told: LogIndex)
+        case logShorterThanTold(last: LogIndex, acknowledged: LogIndex)
         /// The log has another entry in place of one that this node has acknowledged.
         case logNotAsTold(at: LogPosition)
         /// The stored state is inconsistent, for the given reason.

@@ -27,7 +27,7 @@ extension Replica {
         }
         guard log.holds(previous) else {
             guard previous.index > commit else { return drop(message, .contradictsCommitted) }
-            guard previous.index > append.told else { return fail(.logNotAsTold(at: previous)) }
+            guard previous.index > append.acknowledged else { return fail(.logNotAsTold(at: previous)) }
             let hint = log.furthestAgreement(index: previous.index.previous, term: previous.term)
             return sendOnceStored(.appendRefused(at: previous.index, hint: hint), to: message.from)
         }
@@ -67,9 +67,9 @@ extension Replica {
     mutating func receive(_ heartbeat: RaftMessage.Heartbeat, from leader: ReplicaID) {
         learn(commit: min(heartbeat.commit, proven))
         answer(heartbeat, of: leader)
-        if heartbeat.commit > commit, heartbeat.told > proven, heartbeat.told > log.base.index {
-            let hint = log.furthestAgreement(index: heartbeat.told.previous, term: term)
-            sendOnceStored(.appendRefused(at: heartbeat.told, hint: hint), to: leader)
+        if heartbeat.commit > commit, heartbeat.acknowledged > proven, heartbeat.acknowledged > log.base.index {
+            let hint = log.furthestAgreement(index: heartbeat.acknowledged.previous, term: term)
+            sendOnceStored(.appendRefused(at: heartbeat.acknowledged, hint: hint), to: leader)
         }
     }
 
@@ -96,7 +96,7 @@ extension Replica {
         memberships.reset(to: head)
         commit = head.mark.index
         proven = head.mark.index
-        handedOut = head.mark.index
+        releasedForApply = head.mark.index
         stable = 0
     }
 }

@@ -49,7 +49,7 @@ extension Replica {
             appendOwn(.membership(membership.left))
         } else if !membership.isVoter(id) {
             if let heir = furthestVoter {
-                send(.standNow, to: heir)
+                send(.timeoutNow, to: heir)
             }
             follow(nil, in: term)
         }

@@ -15,7 +15,7 @@ extension Replica {
             return drop(message, .impossibleTerm)
         }
         switch message.body {
-        case .askPreVote(let last): return answerPreVote(to: message, last: last)
+        case .requestPreVote(let last): return answerPreVote(to: message, last: last)
         case .preVote(let granted): return countPreVote(message, granted: granted)
         default: break
         }
@@ -33,19 +33,19 @@ extension Replica {
     }
 
     private mutating func admits(_ message: RaftMessage) -> Bool {
-        guard case .askVote(_, let transfer) = message.body else { return true }
+        guard case .requestVote(_, let transfer) = message.body else { return true }
         if memberships.membership(at: commit).isRetired(message.from) {
             drop(message, .retiredSender)
             return false
         }
-        return transfer || !hearsLeader
+        return transfer || !hasActiveLeader
     }
 
     /// True if a leader has sent a message within the minimum election timeout. Always true at the leader itself.
-    package var hearsLeader: Bool {
+    package var hasActiveLeader: Bool {
         switch role {
         case .leader: true
-        case .follower: leader != nil && ticksSinceHeard < limits.electionTicks
+        case .follower: leader != nil && electionElapsed < limits.electionTicks
         case .preCandidate, .candidate, .damaged: false
         }
     }
@@ -65,10 +65,10 @@ extension Replica {
             follow(message.from, in: term)
         }
         leader = message.from
-        ticksSinceHeard = 0
+        electionElapsed = 0
         ticksOfLongMessage = 0
-        if let told = message.body.told, told > log.last {
-            fail(.logShorterThanTold(last: log.last, told: told))
+        if let acknowledged = message.body.acknowledged, acknowledged > log.last {
+            fail(.logShorterThanTold(last: log.last, acknowledged: acknowledged))
             return false
         }
         return true
@@ -76,16 +76,16 @@ extension Replica {
 
     private mutating func dispatch(_ message: RaftMessage) {
         switch message.body {
-        case .askPreVote, .preVote, .staleTerm: break
-        case .askVote(let last, _): answerVote(to: message, last: last)
+        case .requestPreVote, .preVote, .staleTerm: break
+        case .requestVote(let last, _): answerVote(to: message, last: last)
         case .vote(let granted): countVote(from: message.from, granted: granted, in: message.term)
         case .append(let append): receive(append, from: message)
         case .appended(let match): appended(message, match: match)
         case .appendRefused(let at, let hint): appendRefused(message, at: at, hint: hint)
         case .heartbeat(let heartbeat): receive(heartbeat, from: message.from)
-        case .heartbeatHeard(let round): heartbeatHeard(message, round: round)
+        case .heartbeatResponse(let round): heartbeatResponse(message, round: round)
         case .snapshot(let head): receive(head, from: message.from)
-        case .standNow: standNow()
+        case .timeoutNow: timeoutNow()
         }
     }
 
@@ -103,16 +103,17 @@ extension RaftMessage.Body {
     /// True for messages that only the leader of a term sends.
     var isFromLeader: Bool {
         switch self {
-        case .append, .heartbeat, .snapshot, .standNow: true
-        case .askPreVote, .preVote, .askVote, .vote, .appended, .appendRefused, .heartbeatHeard, .staleTerm: false
+        case .append, .heartbeat, .snapshot, .timeoutNow: true
+        case .requestPreVote, .preVote, .requestVote, .vote, .appended, .appendRefused, .heartbeatResponse, .staleTerm:
+            false
         }
     }
 
     /// Last index that the receiver has acknowledged to this leader.
-    var told: LogIndex? {
+    var acknowledged: LogIndex? {
         switch self {
-        case .append(let append): append.told
-        case .heartbeat(let heartbeat): heartbeat.told
+        case .append(let append): append.acknowledged
+        case .heartbeat(let heartbeat): heartbeat.acknowledged
         default: nil
         }
     }

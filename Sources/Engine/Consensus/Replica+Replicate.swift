@@ -82,17 +82,17 @@ extension Replica {
         _ = leading?.followers[place].refused(at: index, agreement: agreement)
     }
 
-    mutating func heartbeatHeard(_ message: RaftMessage, round: UInt64) {
+    mutating func heartbeatResponse(_ message: RaftMessage, round: UInt64) {
         guard let place = leading?.place(of: message.from) else { return }
         leading?.followers[place].active = true
         let last = log.last
-        leading?.followers[place].heardHeartbeat(last: last)
+        leading?.followers[place].receivedHeartbeatResponse(last: last)
         leading?.followers[place].answered(round: round)
         finishReads()
     }
 
     mutating func unreachable(_ peer: ReplicaID) {
-        lostLine(to: peer)
+        lostConnection(to: peer)
         guard let place = leading?.place(of: peer) else { return }
         leading?.followers[place].isReachable = false
         leading?.followers[place].reducedCost = limits.firstMessageCost
@@ -107,7 +107,7 @@ extension Replica {
             let bounded = min(commit, follower.match)
             send(
                 .heartbeat(
-                    RaftMessage.Heartbeat(commit: bounded, told: follower.match, round: leading.reads.round)),
+                    RaftMessage.Heartbeat(commit: bounded, acknowledged: follower.match, round: leading.reads.round)),
                 to: follower.id)
         }
     }
@@ -174,7 +174,7 @@ extension Replica {
         follower.needsEmptyAppend = false
         send(
             .append(
-                RaftMessage.Append(previous: previous, entries: entries, commit: commit, told: follower.match)),
+                RaftMessage.Append(previous: previous, entries: entries, commit: commit, acknowledged: follower.match)),
             to: follower.id)
     }
 

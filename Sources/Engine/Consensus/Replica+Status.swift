@@ -15,7 +15,7 @@ extension Replica {
     /// Last index that is durable here.
     package var stableIndex: LogIndex { stable }
 
-    package var handedOutIndex: LogIndex { handedOut }
+    package var releasedForApplyIndex: LogIndex { releasedForApply }
 
     /// Vote in the current term.
     package var currentVote: ReplicaID? { vote }
@@ -38,9 +38,10 @@ extension Replica {
     /// Returns the last index that can be removed from the log: it is released for applying, and every recently active
     /// follower has it. At most `entriesMax` entries are kept for followers.
     package func compactionPoint(entriesMax: Int) -> LogIndex {
-        let floor = LogIndex(handedOut.number > UInt64(entriesMax) ? handedOut.number - UInt64(entriesMax) : 0)
-        var slowest = handedOut
-        for follower in followers where follower.isHeard {
+        let floor = LogIndex(
+            releasedForApply.number > UInt64(entriesMax) ? releasedForApply.number - UInt64(entriesMax) : 0)
+        var slowest = releasedForApply
+        for follower in followers where follower.isRecentlyActive {
             slowest = min(slowest, follower.match)
         }
         return max(floor, slowest)
@@ -50,7 +51,7 @@ extension Replica {
     package func brokenInvariant() -> String? {
         if log.base.index > commit { return "base \(log.base) above commit \(commit)" }
         if commit > log.last { return "commit \(commit) above last \(log.last)" }
-        if handedOut > commit { return "handed out \(handedOut) above commit \(commit)" }
+        if releasedForApply > commit { return "handed out \(releasedForApply) above commit \(commit)" }
         if stable > log.last { return "stable \(stable) above last \(log.last)" }
         if (leading != nil) != (role == .leader) { return "leadership without the role, or the role without it" }
         if leading != nil, leader != id { return "a leader that follows another" }

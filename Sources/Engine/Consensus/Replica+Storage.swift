@@ -1,14 +1,14 @@
 /// Effect that must wait until a write is stored. No response, vote or acknowledgement is sent before the write that it
 /// depends on.
-struct Promise: Hashable, Sendable {
-    enum Deed: Hashable, Sendable {
+struct DeferredEffect: Hashable, Sendable {
+    enum Action: Hashable, Sendable {
         case send(RaftMessage)
         /// Count this replica's own vote, if the election of this term is still open.
         case ownVote(Term)
     }
 
     var after: WriteToken
-    var deed: Deed
+    var action: Action
 }
 
 /// Write that was passed to the host and is not yet reported as stored.
@@ -75,7 +75,7 @@ extension Replica {
 
     /// Rule 3. If the response waited for the disk, followers with slow disks would make their leader step down.
     mutating func answer(_ heartbeat: RaftMessage.Heartbeat, of leader: ReplicaID) {
-        let answer = RaftMessage.Body.heartbeatHeard(round: heartbeat.round)
+        let answer = RaftMessage.Body.heartbeatResponse(round: heartbeat.round)
         if isHardStateStored {
             send(answer, to: leader)
         } else {
@@ -85,20 +85,21 @@ extension Replica {
 
     var isHardStateStored: Bool { !unwritten.hardState && hardStateToken <= storedToken }
 
-    mutating func deferUntilStored(_ deed: Promise.Deed) {
-        promises.append(Promise(after: WriteToken(lastToken.number + (unwritten.isDirty ? 1 : 0)), deed: deed))
+    mutating func deferUntilStored(_ action: DeferredEffect.Action) {
+        deferredEffects.append(
+            DeferredEffect(after: WriteToken(lastToken.number + (unwritten.isDirty ? 1 : 0)), action: action))
     }
 
-    mutating func keepPromises() {
-        let kept = promises.prefix { $0.after <= storedToken }
-        promises.removeFirst(kept.count)
-        for promise in kept {
-            keep(promise.deed)
+    mutating func releaseDeferredEffects() {
+        let kept = deferredEffects.prefix { $0.after <= storedToken }
+        deferredEffects.removeFirst(kept.count)
+        for deferred in kept {
+            perform(deferred.action)
         }
     }
 
-    private mutating func keep(_ deed: Promise.Deed) {
-        switch deed {
+    private mutating func perform(_ action: DeferredEffect.Action) {
+        switch action {
         case .send(let message): effects.append(.send(message))
         case .ownVote(let term): countVote(from: id, granted: true, in: term)
         }
@@ -114,7 +115,7 @@ extension Replica {
             durable = min(durable, removed.previous)
         }
         stable = max(stable, min(durable, log.last))
-        keepPromises()
+        releaseDeferredEffects()
         advanceCommit()
     }
 
@@ -143,7 +144,7 @@ extension Replica {
 
     /// Removes the beginning of the log. The store at its applied index is the snapshot, so nothing is copied (§5.1).
     mutating func compact(through index: LogIndex) {
-        guard index > log.base.index, index <= handedOut, let mark = log.mark(at: index) else { return }
+        guard index > log.base.index, index <= releasedForApply, let mark = log.mark(at: index) else { return }
         let head = SnapshotHead(mark: mark, membership: memberships.membership(at: index))
         log.compact(through: index)
         memberships.compact(through: index)

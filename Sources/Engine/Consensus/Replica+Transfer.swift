@@ -33,14 +33,14 @@ extension Replica {
     mutating func finishTransfer() {
         guard let leading, let target = leading.transfer?.target else { return }
         if leading.match(of: target) == log.last {
-            send(.standNow, to: target)
+            send(.timeoutNow, to: target)
         }
     }
 
     mutating func tickTransfer() {
         guard leading?.transfer != nil else {
             // A candidate can still win after it was forbidden to lead.
-            if !mayLead { giveUpLead() }
+            if !mayLead { giveUpLeadership() }
             return
         }
         leading?.transfer?.ticks += 1
@@ -52,14 +52,14 @@ extension Replica {
 
     /// Transfers leadership to the voter with the longest log, or becomes a follower if there is no other voter. A
     /// transfer that has begun keeps its target.
-    mutating func giveUpLead() {
+    mutating func giveUpLeadership() {
         guard leading != nil, leading?.transfer == nil else { return }
         guard let target = furthestVoter, target != id else { return follow(nil, in: term) }
         leading?.transfer = Leadership.Transfer(target: target)
         finishTransfer()
     }
 
-    mutating func standNow() {
+    mutating func timeoutNow() {
         guard canBeCandidate else { return }
         startElection(transfer: true)
     }

@@ -20,7 +20,7 @@ package struct Replica: Sendable {
     package let id: ReplicaID
     package let limits: ReplicaLimits
 
-    /// Current term. It is durable once the write that contains it is stored; see `promises`.
+    /// Current term. It is durable once the write that contains it is stored; see `deferredEffects`.
     private(set) var term: Term
     var vote: ReplicaID?
     var log: RaftLog
@@ -31,7 +31,7 @@ package struct Replica: Sendable {
     var leading: Leadership?
     /// Leader of the current term, if known.
     var leader: ReplicaID?
-    var ticksSinceHeard = 0
+    var electionElapsed = 0
     /// Ticks since the last message of the leader that do not count for the election timeout (rule 9 of elections).
     var ticksOfLongMessage = 0
     /// Current randomised election timeout, in ticks.
@@ -45,7 +45,7 @@ package struct Replica: Sendable {
     /// Last index that is durable on this disk.
     var stable: LogIndex
     /// Last index that was released for applying.
-    var handedOut: LogIndex
+    var releasedForApply: LogIndex
 
     /// Changes of this step that are not yet part of a write.
     var unwritten = Unwritten()
@@ -57,7 +57,7 @@ package struct Replica: Sendable {
     /// Write that contains the current term and vote.
     var hardStateToken: WriteToken = 0
     /// Effects that must wait for a write, in order.
-    var promises: [Promise] = []
+    var deferredEffects: [DeferredEffect] = []
 
     var effects: [Effect] = []
     private var reportedStatus: RoleStatus?
@@ -76,7 +76,7 @@ package struct Replica: Sendable {
         electionTicks = 2 * limits.electionTicks - 1
         commit = stored.applied
         stable = stored.last
-        handedOut = stored.applied
+        releasedForApply = stored.applied
         drawElectionTicks()
     }
 
@@ -134,12 +134,12 @@ package struct Replica: Sendable {
     private mutating func settle() {
         repeat {
             write()
-            keepPromises()
+            releaseDeferredEffects()
         } while unwritten.isDirty
         beginReads()
         replicate()
-        handOut()
-        log.shrinkCache(to: limits.cacheCost, through: min(stable, handedOut))
+        releaseCommitted()
+        log.shrinkCache(to: limits.cacheCost, through: min(stable, releasedForApply))
         if reportedStatus != standing {
             reportedStatus = standing
             effects.append(.became(standing))
@@ -152,18 +152,18 @@ package struct Replica: Sendable {
 
     /// Releases entries for applying, once each and in order (§3.5). They must be committed, and also stored here,
     /// because the host may read them from its log.
-    private mutating func handOut() {
+    private mutating func releaseCommitted() {
         let last = min(commit, stable)
-        guard last > handedOut else { return }
-        let first = handedOut.next
-        handedOut = last
+        guard last > releasedForApply else { return }
+        let first = releasedForApply.next
+        releasedForApply = last
         let entries = log.cache.slice(from: first, through: last) ?? []
         effects.append(.apply(CommittedRange(first: first, last: last, entries: entries)))
     }
 
     private mutating func setMayLead(_ may: Bool) {
         mayLead = may
-        if !may { giveUpLead() }
+        if !may { giveUpLeadership() }
     }
 
     // MARK: - Term
@@ -190,7 +190,7 @@ package struct Replica: Sendable {
             }
         }
         self.leader = leader
-        ticksSinceHeard = 0
+        electionElapsed = 0
         ticksOfLongMessage = 0
         drawElectionTicks()
     }
@@ -205,7 +205,7 @@ package struct Replica: Sendable {
     mutating func fail(_ damage: Damage) {
         follow(nil, in: term)
         role = .damaged
-        promises.removeAll()
+        deferredEffects.removeAll()
         effects.append(.damaged(damage))
     }
 }

@@ -61,7 +61,7 @@ extension StoredState {
             throw .inconsistent("applied \(applied) is not between base \(base.mark) and last \(last)")
         }
         guard hardState.last <= last else {
-            throw .logShorterThanTold(last: last, told: hardState.last)
+            throw .logShorterThanTold(last: last, acknowledged: hardState.last)
         }
         var previous = base.mark
         for start in terms {

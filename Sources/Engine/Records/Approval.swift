@@ -43,7 +43,7 @@ package enum ApprovalStep: Hashable, Sendable {
 /// The requests that need a second officer, built by applying all decisions in order.
 package struct ApprovalRegister: Hashable, Sendable {
     /// The approvals by number.
-    package private(set) var approvals = PartedDictionary<UInt32, Approval>()
+    package private(set) var approvals = ShardedDictionary<UInt32, Approval>()
     private var last: UInt32 = 0
     private var undecidedNumbers: Set<UInt32> = []
 

@@ -123,7 +123,7 @@ package struct OfficerRegister: Hashable, Sendable {
     package func isExposed(_ login: String) -> Bool { exposed.contains(login) }
 
     /// Returns the officer whom the audit log or a card names, such as `officer:a.serikova`.
-    package func officer(named name: String) -> Officer? { JournalName(name).login.flatMap { officers[$0] } }
+    package func officer(named name: String) -> Officer? { AuditedOfficer(name).login.flatMap { officers[$0] } }
 
     /// Returns the officer with this client certificate.
     package func officer(withCertificateKey key: [UInt8]) -> Officer? {
@@ -177,7 +177,7 @@ package struct OfficerRegister: Hashable, Sendable {
     }
 
     /// True if a role has had a second officer. Disabled ones count, too, and those whose last day has passed.
-    package func haveBeenTwo(role: String, until day: Day) -> Bool {
+    package func hasHadTwoOfficers(role: String, until day: Day) -> Bool {
         // An officer with a later first day may have been active before the day was changed.
         officers.values.count { $0.role == role && ($0.from <= day || $0.revision > 1) } >= 2
     }

@@ -45,12 +45,12 @@ package struct PersonalRegister: Hashable, Sendable {
     }
 
     /// The restriction cases by number.
-    package private(set) var matters = PartedDictionary<UInt32, Matter>()
+    package private(set) var matters = ShardedDictionary<UInt32, Matter>()
     /// Numbers of the restriction cases whose data are destroyed, in order of destruction.
     package private(set) var destroyed: [UInt32] = []
     /// Number of orders that have restricted or destroyed data.
     package private(set) var closings = 0
-    private var numbers = PartedDictionary<RecordID, [UInt32]>()
+    private var numbers = ShardedDictionary<RecordID, [UInt32]>()
     private var blockedNumbers: Set<UInt32> = []
 
     package init() {}
@@ -125,7 +125,7 @@ package struct PersonalRegister: Hashable, Sendable {
             }
             return nil
         }
-        return sameMatter(as: act.parts).map { same in
+        return equivalentCase(as: act.parts).map { same in
             Refusal(
                 code: "personal-closed",
                 reason: "restriction case \(same.number) has \(same.state.rawValue) these data already",
@@ -137,7 +137,7 @@ package struct PersonalRegister: Hashable, Sendable {
     ///
     /// Cases can overlap. Each case hides all its parts until it ends, so ending one case reveals nothing that another
     /// hides.
-    private func sameMatter(as parts: [PersonalAct.Part]) -> Matter? {
+    private func equivalentCase(as parts: [PersonalAct.Part]) -> Matter? {
         let left = parts.filter { !isDestroyed($0) }
         guard let one = left.first else {
             return parts.first.flatMap { part in

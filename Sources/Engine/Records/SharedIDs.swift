@@ -6,7 +6,7 @@
 package struct SharedIDs: Hashable, Sendable {
     /// For each shared id, maps a territory that holds a record other than the first to the territory that opened that
     /// record.
-    private var openers = PartedDictionary<RecordID, [String: String]>()
+    private var openers = ShardedDictionary<RecordID, [String: String]>()
     /// For each territory, the number of ids that resolve to a record other than the first.
     private var counts: [String: Int] = [:]
 

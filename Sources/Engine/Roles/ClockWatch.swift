@@ -44,7 +44,7 @@ package struct ClockWatch: Hashable, Sendable {
     /// Notes that the connection to the other clocks has closed. If the clock was right until then, it is judged by the
     /// last entry from now on. A virtual machine can pause for days, and its monotonic clock stands still for that
     /// time. The right time then looks like a jump.
-    mutating func lostLine() { isAlone = true }
+    mutating func lostConnection() { isAlone = true }
 
     /// Notes that the operator has confirmed this clock. A later jump is measured from the present time.
     mutating func trust(_ moment: Moment) {

@@ -31,7 +31,7 @@ final class FrameDecoder: ByteToMessageDecoder {
     var limit = Limits.strangerFrameBytes
     /// Called with the number of bytes that have arrived of an incomplete frame.
     var onPart: (@Sendable (Int) -> Void)?
-    private var expander = LinkedExpander()
+    private var expander = LinkedDecompressor()
     private let count: @Sendable (_ raw: Int) -> Void
 
     /// - Parameter count: called with the expanded length of each frame.
@@ -104,7 +104,7 @@ final class FrameDecoder: ByteToMessageDecoder {
 struct FrameEncoder: ~Copyable {
     private var compressor: LinkedCompressor
 
-    init(_ density: Density) {
+    init(_ density: CompressionEffort) {
         compressor = LinkedCompressor(density)
     }
 

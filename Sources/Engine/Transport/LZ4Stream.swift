@@ -5,7 +5,7 @@ import CLZ4
 ///
 /// It is a class because of a Swift 6.3 bug without whole-module optimisation: releasing a private noncopyable struct
 /// with a `deinit` never returns if another file owns it.
-private final class History {
+private final class CompressionWindow {
     static let window = 64 << 10
     static let capacity = 4 * window
 
@@ -40,7 +40,7 @@ private final class History {
 }
 
 /// Compression effort of one connection. A receiver decodes both settings.
-package enum Density: Hashable, Sendable {
+package enum CompressionEffort: Hashable, Sendable {
     /// Takes 16 KiB of state and compresses 0.7 GB/s. For lines between nodes of the centre, and from the centre to its
     /// many territories.
     case quick
@@ -57,7 +57,7 @@ private enum Encoder {
     /// Level of compression. The highest level takes three times as long and saves only another hundredth of the bytes.
     private static let level: Int32 = 4
 
-    init(_ density: Density) {
+    init(_ density: CompressionEffort) {
         switch density {
         case .quick:
             let stream = UnsafeMutablePointer<LZ4_stream_t>.allocate(capacity: 1)
@@ -100,9 +100,9 @@ private enum Encoder {
 /// Compresses the frames that one end sends. Each frame can refer to earlier frames.
 struct LinkedCompressor: ~Copyable {
     private let encoder: Encoder
-    private let history = History()
+    private let history = CompressionWindow()
 
-    init(_ density: Density) {
+    init(_ density: CompressionEffort) {
         encoder = Encoder(density)
     }
 
@@ -119,9 +119,9 @@ struct LinkedCompressor: ~Copyable {
     mutating func compress(_ plain: UnsafeRawBufferPointer, into target: UnsafeMutableRawBufferPointer) -> Int {
         let output = target.baseAddress?.assumingMemoryBound(to: CChar.self)
         let written: Int32
-        if plain.count <= History.window {
-            if history.end + plain.count > History.capacity {
-                history.end = encoder.keep(History.window, at: history.bytes)
+        if plain.count <= CompressionWindow.window {
+            if history.end + plain.count > CompressionWindow.capacity {
+                history.end = encoder.keep(CompressionWindow.window, at: history.bytes)
             }
             let place = history.bytes + history.end
             UnsafeMutableRawBufferPointer(start: place, count: plain.count).copyMemory(from: plain)
@@ -130,7 +130,7 @@ struct LinkedCompressor: ~Copyable {
         } else {
             written = encoder.compress(
                 plain.baseAddress?.assumingMemoryBound(to: CChar.self), plain.count, into: output, room: target.count)
-            history.end = encoder.keep(History.window, at: history.bytes)
+            history.end = encoder.keep(CompressionWindow.window, at: history.bytes)
         }
         precondition(written > 0, "LZ4 failed within its own bound: \(plain.count) bytes")
         return Int(written)
@@ -138,23 +138,23 @@ struct LinkedCompressor: ~Copyable {
 }
 
 /// Decompresses received frames. All frames, including uncompressed ones, must arrive in compression order.
-struct LinkedExpander: ~Copyable {
-    private let history = History()
+struct LinkedDecompressor: ~Copyable {
+    private let history = CompressionWindow()
 
     /// - Parameter rawLength: length of the result. The caller must check it against the limit, because memory is
     ///   allocated for it.
     mutating func expand(_ packed: UnsafeRawBufferPointer, rawLength: Int) throws(TransportError) -> [UInt8] {
         let input = packed.baseAddress?.assumingMemoryBound(to: CChar.self)
-        if rawLength <= History.window {
+        if rawLength <= CompressionWindow.window {
             let place = history.room(for: rawLength)
-            let known = min(history.end, History.window)
+            let known = min(history.end, CompressionWindow.window)
             let written = LZ4_decompress_safe_usingDict(
                 input, place, Int32(packed.count), Int32(rawLength), place - known, Int32(known))
             guard Int(written) == rawLength else { throw .badCompression }
             history.end += rawLength
             return Array(UnsafeRawBufferPointer(start: place, count: rawLength))
         }
-        let known = min(history.end, History.window)
+        let known = min(history.end, CompressionWindow.window)
         var written: Int32 = 0
         let plain = [UInt8](unsafeUninitializedCapacity: rawLength) { target, count in
             written = target.withMemoryRebound(to: CChar.self) { target in
@@ -171,7 +171,7 @@ struct LinkedExpander: ~Copyable {
 
     /// Adds an uncompressed frame to the history and returns its bytes.
     mutating func store(_ plain: UnsafeRawBufferPointer) -> [UInt8] {
-        if plain.count <= History.window {
+        if plain.count <= CompressionWindow.window {
             let place = history.room(for: plain.count)
             UnsafeMutableRawBufferPointer(start: place, count: plain.count).copyMemory(from: plain)
             history.end += plain.count

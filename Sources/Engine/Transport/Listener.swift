@@ -22,7 +22,7 @@ package final class Listener: Sendable {
             var tls: NIOSSLContext
             var authorities: [[UInt8]]
             var earlier: [[UInt8]]
-            var places = Places()
+            var places = ConnectionSlots()
             /// True after `close` was called.
             var isClosing = false
         }

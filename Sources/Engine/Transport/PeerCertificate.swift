@@ -77,7 +77,8 @@ extension Identity {
     /// - Throws: an error unless a trusted authority has named the one in the chain, and that one has signed the first
     ///   certificate for the name and the key of this node.
     package func following(_ chain: [[UInt8]]) throws(TransportError) -> Identity {
-        guard chain.count > 1, try Succession.authorities(after: authorities, among: chain[1...]).contains(chain[1])
+        guard chain.count > 1,
+            try AuthorityRotation.authorities(after: authorities, among: chain[1...]).contains(chain[1])
         else { throw .badCertificate("no authority that this node trusts has named the new one") }
         let (held, next) = (
             try certificate, try PeerCertificate(der: chain[0], cluster: cluster, authorities: [chain[1]])

@@ -8,8 +8,8 @@ import Vault
 
 /// Checks the certificates of a peer. Replaces the checks of NIOSSL, which cover neither role nor cluster.
 ///
-/// 1. The chain ends in a trusted authority, in one that followed it (`Succession`), or in the authority with the
-///    pinned digest (RFC 5280: version, basic and name constraints).
+/// 1. The chain ends in a trusted authority, in one that followed it (`AuthorityRotation`), or in the authority with
+///    the pinned digest (RFC 5280: version, basic and name constraints).
 /// 2. The authority has signed the node's certificate itself. There is no intermediate authority.
 /// 3. The certificate has exactly one alternative name: a URI that names a node of this cluster.
 /// 4. The node's certificate is valid now. The end of the authority's certificate does not count: nodes trust its key,
@@ -39,7 +39,8 @@ struct PeerVerifier: Sendable {
         let authorities: [[UInt8]]
         switch trust {
         case .authorities(let known):
-            authorities = try isCaller || admitsByKey ? Succession.authorities(after: known, among: ders[1...]) : known
+            authorities =
+                try isCaller || admitsByKey ? AuthorityRotation.authorities(after: known, among: ders[1...]) : known
         case .pinned(let fingerprint):
             guard let pinned = ders.dropFirst().first(where: { Digest.of($0) == fingerprint }) else {
                 throw .badCertificate("the peer does not send the authority that the token names")

@@ -44,7 +44,7 @@ package struct Configuration: Sendable {
     /// Random number of this process, sent in the greeting. It distinguishes processes with the same certificate.
     package var life = ownLife
     /// Compression of the bytes that this end sends.
-    package var density = Density.quick
+    package var density = CompressionEffort.quick
 
     private static let ownLife = UInt64.random(in: 1...(.max))
 

@@ -77,7 +77,7 @@ enum SessionPipeline {
             cluster: verifier.cluster, configuration: configuration, isServer: side == .server, peer: peer,
             decoder: decoder, counters: counters, onOutcome: onOutcome)
         let pipeline = channel.pipeline.syncOperations
-        try pipeline.addHandler(LineMeter(counters))
+        try pipeline.addHandler(LinkMeter(counters))
         switch side {
         case .server:
             try pipeline.addHandler(

@@ -16,7 +16,7 @@ package struct BacklogWatch: Hashable, Sendable {
     ///
     /// - Parameter now: milliseconds of a monotonic clock.
     package mutating func note(
-        backlog: UInt64, frontier: UInt64, cap: LineCap, now: UInt64, wallMilliseconds: UInt64
+        backlog: UInt64, frontier: UInt64, cap: BandwidthCap, now: UInt64, wallMilliseconds: UInt64
     ) {
         if frontier != self.frontier || now > notedAt + Self.patienceMilliseconds { waitingSince = nil }
         waitingSince = backlog > 0 && cap.isOpen(wallMilliseconds: wallMilliseconds) ? waitingSince ?? now : nil

@@ -58,7 +58,7 @@ package struct BundledBatch: Hashable, Sendable {
 }
 
 /// Result of comparing the frontier of a receipt file with the territory's log.
-package enum CarriedFrontier: Hashable, Sendable {
+package enum FrontierComparison: Hashable, Sendable {
     case agrees
     /// The territory's log ends before the frontier, because it was restored from an older copy.
     case isAhead

@@ -36,7 +36,7 @@ package struct DialPlan: Sendable {
     package struct Call: Hashable, Sendable {
         package var route: Route
         /// True if the dial gets only `UplinkLimits.hurriedMilliseconds`, because another route is ready.
-        package var isHurried = false
+        package var hasShortTimeout = false
     }
 
     /// Result of a dial that opened no session.
@@ -76,7 +76,7 @@ package struct DialPlan: Sendable {
     /// Route of the dial in progress, or of the open session.
     private var route: Route?
     /// Route of the last session, until the next round.
-    private var lastLine: Route?
+    private var lastSessionRoute: Route?
     private var connectedAt: UInt64 = 0
     /// Routes whose last dial or session timed out, the oldest first.
     private var slow: [Route] = []
@@ -84,32 +84,32 @@ package struct DialPlan: Sendable {
     private var mute: [Route] = []
     /// Number of quick rounds since the last session that delivered.
     private var quickRounds = 0
-    private var thrift = DialThrift()
+    private var backoff = DialBackoff()
 
     package init() {}
 
     /// Notes the bytes of all connections to the centre since the start.
-    package mutating func count(sent: Int, received: Int) { thrift.total = (sent, received) }
+    package mutating func count(sent: Int, received: Int) { backoff.total = (sent, received) }
 
     /// Begins a round after a pause. New addresses are dialled at once, because an operator waits for the result.
-    package mutating func begin(_ known: Addresses, now: UInt64, cap: LineCap) -> Step {
-        if Set(known.current) != Set(addresses.current) { thrift.forget() }
+    package mutating func begin(_ known: Addresses, now: UInt64, cap: BandwidthCap) -> Step {
+        if Set(known.current) != Set(addresses.current) { backoff.forget() }
         addresses = known
-        guard now >= thrift.notBefore else {
-            let pause = min(thrift.notBefore - now, UplinkLimits.dialPauses.upperBound)
+        guard now >= backoff.notBefore else {
+            let pause = min(backoff.notBefore - now, UplinkLimits.dialPauses.upperBound)
             return .pause(pause...pause + pause / 4)
         }
         round = Round(waiting: ordered(known.current), former: ordered(known.former))
         // A session can end because its link has begun to lose all bytes in one direction.
-        if let first = round?.waiting.first, first.route == lastLine, known.current.count > 1 {
-            round?.waiting[0].isHurried = true
+        if let first = round?.waiting.first, first.route == lastSessionRoute, known.current.count > 1 {
+            round?.waiting[0].hasShortTimeout = true
         }
-        lastLine = nil
+        lastSessionRoute = nil
         return next(now: now, cap: cap)
     }
 
     /// Continues the round after a dial that opened no session.
-    package mutating func called(_ outcome: Outcome, now: UInt64, cap: LineCap) -> Step {
+    package mutating func called(_ outcome: Outcome, now: UInt64, cap: BandwidthCap) -> Step {
         guard let route else { return next(now: now, cap: cap) }
         Self.set(route, in: &slow, isListed: outcome == .timedOut)
         switch (outcome, route) {
@@ -135,16 +135,16 @@ package struct DialPlan: Sendable {
     }
 
     /// Notes the end of a session.
-    package mutating func sessionEnded(hasDelivered: Bool, wasSilent: Bool, now: UInt64, cap: LineCap) {
+    package mutating func sessionEnded(hasDelivered: Bool, wasSilent: Bool, now: UInt64, cap: BandwidthCap) {
         if let route {
             let isMute = !hasDelivered && now >= connectedAt + UplinkLimits.deadMilliseconds
             Self.set(route, in: &slow, isListed: wasSilent || isMute)
             if isMute { Self.set(route, in: &mute, isListed: true) }
         }
-        (lastLine, route) = (route, nil)
-        guard hasDelivered else { return thrift.wasted(now: now, cap: cap) }
+        (lastSessionRoute, route) = (route, nil)
+        guard hasDelivered else { return backoff.wasted(now: now, cap: cap) }
         (mute, quickRounds) = ([], 0)
-        thrift.delivered(connectedAt: connectedAt, cap: cap)
+        backoff.delivered(connectedAt: connectedAt, cap: cap)
     }
 
     private func ordered(_ addresses: [String]) -> [Call] {
@@ -154,13 +154,13 @@ package struct DialPlan: Sendable {
 
     private func routes(to leader: String, through follower: String?) -> [Call] {
         guard let follower else { return [Call(route: .direct(leader))] }
-        let direct = Call(route: .direct(leader), isHurried: slow.contains(.direct(leader)))
+        let direct = Call(route: .direct(leader), hasShortTimeout: slow.contains(.direct(leader)))
         let relay = Call(route: .through(follower))
         let prefersRelay = mute.firstIndex(of: relay.route) ?? -1 < mute.firstIndex(of: direct.route) ?? -1
         return prefersRelay ? [relay, direct] : [direct, relay]
     }
 
-    private mutating func next(now: UInt64, cap: LineCap) -> Step {
+    private mutating func next(now: UInt64, cap: BandwidthCap) -> Step {
         var ending = round ?? Round(waiting: [], former: [])
         let tried = ending.tried
         ending.waiting.removeAll { tried.contains($0.route) }
@@ -174,7 +174,7 @@ package struct DialPlan: Sendable {
             return .call(call)
         }
         (round, route) = (nil, nil)
-        thrift.wasted(now: now, cap: cap)
+        backoff.wasted(now: now, cap: cap)
         guard ending.hasAnswer, quickRounds < UplinkLimits.quickRounds else { return .giveUp }
         quickRounds += 1
         return .pause(UplinkLimits.quickPause)
@@ -188,7 +188,7 @@ package struct DialPlan: Sendable {
 
 /// Backs off in proportion to the bytes that earlier dials wasted. A dial that reaches no process sends no TCP payload,
 /// so a link that was down is used within seconds of its recovery.
-private struct DialThrift: Sendable {
+private struct DialBackoff: Sendable {
     /// Limit for the bytes of a session that count as its handshake. `CapMeter` has paced the rest.
     private static let handshakeBytesMax = 8_192
 
@@ -203,14 +203,14 @@ private struct DialThrift: Sendable {
     mutating func forget() { (judged, since, notBefore) = (total, nil, 0) }
 
     /// Ends the backoff. The handshake still counts against the cap, which delays the dial after a short session.
-    mutating func delivered(connectedAt: UInt64, cap: LineCap) {
+    mutating func delivered(connectedAt: UInt64, cap: BandwidthCap) {
         let bytes = max(0, total.sent - judged.sent) + max(0, total.received - judged.received)
         forget()
         notBefore = connectedAt + Self.milliseconds(for: UInt64(min(bytes, Self.handshakeBytesMax)), cap)
     }
 
     /// Notes that the bytes since the last round or session have delivered nothing.
-    mutating func wasted(now: UInt64, cap: LineCap) {
+    mutating func wasted(now: UInt64, cap: BandwidthCap) {
         let sent = UInt64(max(0, total.sent - judged.sent))
         let received = UInt64(max(0, total.received - judged.received))
         guard sent + received > 0 else { return forget() }
@@ -223,7 +223,7 @@ private struct DialThrift: Sendable {
 
     /// Returns the time that the cap requires for the bytes of both directions, plus a quarter. A handshake is a burst
     /// that cannot be slowed, so without this margin short periods would exceed the cap.
-    private static func milliseconds(for bytes: UInt64, _ cap: LineCap) -> UInt64 {
+    private static func milliseconds(for bytes: UInt64, _ cap: BandwidthCap) -> UInt64 {
         cap.bytesPerSecond == 0 ? 0 : bytes * 1_250 / UInt64(cap.bytesPerSecond)
     }
 }

@@ -3,9 +3,9 @@ struct DownlinkWindow: Sendable {
     /// Last position of the downlink.
     var last: UInt64 = 0
     private var sent: UInt64 = 0
-    private var underWay: [(end: UInt64, bytes: Int, sentAt: UInt64)] = []
+    private var inFlight: [(end: UInt64, bytes: Int, sentAt: UInt64)] = []
     private var batchSize = BatchSize(most: UplinkLimits.downlinkBytes)
-    private var underWayBytes = 0
+    private var unacknowledgedBytes = 0
     private var isReading = false
     /// The last known position when no item could be sent. Reading continues when there are newer items.
     private var heldAt: UInt64 = 0
@@ -18,10 +18,10 @@ struct DownlinkWindow: Sendable {
         sent = position
     }
 
-    mutating func capped(_ cap: LineCap) { meter.set(cap) }
+    mutating func capped(_ cap: BandwidthCap) { meter.set(cap) }
 
     /// Notes the bytes that the socket has sent in this session.
-    mutating func count(sent total: Int) { meter.count(total: total, isSettled: underWay.isEmpty) }
+    mutating func count(sent total: Int) { meter.count(total: total, isSettled: inFlight.isEmpty) }
 
     /// Advances the clock, and resumes sending if the bandwidth cap had delayed it.
     mutating func pass(now: UInt64, wallMilliseconds: UInt64) -> [UplinkReceiver.Action] {
@@ -31,8 +31,8 @@ struct DownlinkWindow: Sendable {
 
     mutating func next() -> [UplinkReceiver.Action] {
         guard !isReading, sent < last, heldAt < last,
-            underWayBytes < min(UplinkLimits.downlinkWindowBytes, Self.batchesUnderWay * batchSize.bytes),
-            meter.mayGo
+            unacknowledgedBytes < min(UplinkLimits.downlinkWindowBytes, Self.maxBatchesInFlight * batchSize.bytes),
+            meter.allowsNextBatch
         else { return [] }
         isReading = true
         return [.readDownlink(first: sent + 1, maximumBytes: meter.batchBytes(batchSize.bytes))]
@@ -48,8 +48,8 @@ struct DownlinkWindow: Sendable {
         }
         let bytes = items.reduce(0) { $0 + $1.count }
         sent += UInt64(items.count)
-        underWay.append((sent, bytes, now))
-        underWayBytes += bytes
+        inFlight.append((sent, bytes, now))
+        unacknowledgedBytes += bytes
         meter.spend(bytes)
         return [.send(.downlink(Downlink(first: first, items: items)))] + next()
     }
@@ -57,14 +57,14 @@ struct DownlinkWindow: Sendable {
     /// Notes an acknowledgement. Returns false if this session has not sent the position.
     mutating func taken(_ position: UInt64, now: UInt64) -> Bool {
         guard position <= sent else { return false }
-        while let first = underWay.first, first.end <= position {
-            underWayBytes -= first.bytes
+        while let first = inFlight.first, first.end <= position {
+            unacknowledgedBytes -= first.bytes
             batchSize.adapt(to: now - min(now, first.sentAt))
-            underWay.removeFirst()
+            inFlight.removeFirst()
         }
         return true
     }
 
     /// Maximum number of batches in flight. More would only delay later messages on a slow link.
-    private static let batchesUnderWay = 4
+    private static let maxBatchesInFlight = 4
 }

@@ -14,7 +14,7 @@ package enum UplinkLimits {
     package static let batchEntries = 16_384
     /// Maximum number of batches in flight: one in transit, one being applied, and one that keeps the link busy. More
     /// would only wait in front of a slow link and delay all other messages.
-    package static let batchesUnderWay = 3
+    package static let maxBatchesInFlight = 3
     /// Maximum bytes of entries in flight from one territory.
     package static let windowBytes: UInt32 = 3 << 20
     /// Minimum of that window if many links share the centre's memory: two seconds at 1 Mbit/s.
@@ -29,13 +29,13 @@ package enum UplinkLimits {
     /// Maximum number of items in one downlink message.
     package static let downlinkItems = 1 << 12
     /// Maximum bytes of receipts in one `told` message: about 100,000 entries.
-    package static let toldBytes = 512 << 10
+    package static let numberReportBytes = 512 << 10
     /// Downlink position in the hello of a node that must first receive its former logs.
     package static let noDownlink: UInt64 = .max
     /// Maximum backlog that is accepted: more than a log can have. A damaged value must not overflow a sum.
     package static let backlog: UInt64 = 1 << 40
     /// Size of a session token in bytes.
-    package static let passBytes = 16
+    package static let sessionTokenBytes = 16
     /// Time to an acknowledgement below which the next batches are twice as large.
     package static let quickMilliseconds: UInt64 = 1_000
     /// Time to an acknowledgement above which the next batches are half as large. So a batch takes about two seconds to

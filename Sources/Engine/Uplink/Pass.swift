@@ -7,7 +7,7 @@
 ///    one. Queries and reports of received numbers do not count: the territory can send them before the welcome
 ///    arrives.
 /// 4. Any other token comes from a second copy of the directory, which is refused.
-package struct PassRecord: Hashable, Sendable {
+package struct SessionTokenRecord: Hashable, Sendable {
     package var current: [UInt8]
     /// Token in the hello for which the current token was issued; empty at the first hello.
     package var previous: [UInt8]
@@ -21,12 +21,13 @@ package struct PassRecord: Hashable, Sendable {
 
     /// Returns the record after accepting a hello that presents the token `shown`; `drawn` is the new token. Nil if the
     /// hello must be refused.
-    package static func admit(_ record: PassRecord?, shown: [UInt8], drawn: [UInt8]) -> PassRecord? {
-        precondition(drawn.count == UplinkLimits.passBytes, "a pass has \(UplinkLimits.passBytes) bytes")
+    package static func admit(_ record: SessionTokenRecord?, shown: [UInt8], drawn: [UInt8]) -> SessionTokenRecord? {
+        precondition(
+            drawn.count == UplinkLimits.sessionTokenBytes, "a pass has \(UplinkLimits.sessionTokenBytes) bytes")
         guard let record else {
-            return shown.isEmpty ? PassRecord(current: drawn, previous: [], isCurrentUsed: false) : nil
+            return shown.isEmpty ? SessionTokenRecord(current: drawn, previous: [], isCurrentUsed: false) : nil
         }
         let isKnown = shown == record.current || (shown == record.previous && !record.isCurrentUsed)
-        return isKnown ? PassRecord(current: drawn, previous: shown, isCurrentUsed: false) : nil
+        return isKnown ? SessionTokenRecord(current: drawn, previous: shown, isCurrentUsed: false) : nil
     }
 }

@@ -5,7 +5,7 @@
 /// clone. In neither case does the claim end that session.
 package struct SeatClaim: Hashable, Sendable {
     package var author: UInt32
-    var sign: LifeSign
+    var sign: MessageTimes
 
     /// Period after the claim in which an arriving message of the open session may have been sent before the claim.
     private static let overtakingMilliseconds: UInt64 = 1_000
@@ -13,13 +13,13 @@ package struct SeatClaim: Hashable, Sendable {
     /// True if a keep-alive of the open session proves that two nodes run. A node sends nothing on a connection that it
     /// has abandoned, so the keep-alive must be later than the claim, by the senders' clocks and by its arrival. A
     /// clone with a fast clock is not detected. It waits until its own connection times out.
-    func isRefuted(by keepAlive: LifeSign) -> Bool {
+    func isRefuted(by keepAlive: MessageTimes) -> Bool {
         keepAlive.sentWall > sign.sentWall && keepAlive.arrived >= sign.arrived + Self.overtakingMilliseconds
     }
 }
 
 /// Times of a message in milliseconds: by the sender's wall clock, and by the receiver's steady clock.
-struct LifeSign: Hashable, Sendable {
+struct MessageTimes: Hashable, Sendable {
     var sentWall: UInt64
     var arrived: UInt64
 }

@@ -28,9 +28,9 @@ package struct UplinkReceiver: Sendable {
         /// Propose this report of received numbers.
         case numbersReported(ReceivedNumbers)
         /// Store the author's session tokens on a quorum, then send the welcome.
-        case welcome(Welcome, storing: PassRecord)
+        case welcome(Welcome, storing: SessionTokenRecord)
         /// The node has used the latest session token. Store that; the commit needs no sync.
-        case passUsed(PassRecord)
+        case passUsed(SessionTokenRecord)
         /// Propose this batch.
         case stage(Batch, ChainDigests)
         case send(UplinkMessage)
@@ -69,13 +69,13 @@ package struct UplinkReceiver: Sendable {
     private var received: Frontier?
     private var staged: [(end: UInt64, bytes: Int)] = []
     private var stagedBytes = 0
-    private var pass: PassRecord?
+    private var pass: SessionTokenRecord?
     private var downlink = DownlinkWindow()
     private var isReadingFormer = false
     /// Request for entries of a former log that waits for the cap.
     private var heldRequest: FormerLogRequest?
     private var claim: SeatClaim?
-    private var lastKeepAlive: LifeSign?
+    private var lastKeepAlive: MessageTimes?
     private var lastHeard: UInt64
     private var lastSent: UInt64
 
@@ -96,7 +96,7 @@ package struct UplinkReceiver: Sendable {
     /// Accepts or refuses the hello. `drawn` is a new random session token. `knowledge` is nil if the centre has no
     /// such author.
     package mutating func judge(
-        _ knowledge: AuthorKnowledge?, drawn: [UInt8], wallMilliseconds: UInt64, now: UInt64
+        _ knowledge: AuthorSessionState?, drawn: [UInt8], wallMilliseconds: UInt64, now: UInt64
     ) -> [Action] {
         guard case .judging(let hello) = state else { return [] }
         guard let knowledge else {
@@ -130,7 +130,7 @@ package struct UplinkReceiver: Sendable {
                 """)
         }
         if let refusal = refusal(of: hello, knowledge) { return refuse(refusal.code, refusal.reason) }
-        guard let record = PassRecord.admit(knowledge.pass, shown: hello.pass, drawn: drawn) else {
+        guard let record = SessionTokenRecord.admit(knowledge.pass, shown: hello.pass, drawn: drawn) else {
             return refuse(
                 .cloned,
                 """
@@ -181,9 +181,10 @@ package struct UplinkReceiver: Sendable {
     package mutating func wait(now: UInt64) -> [Action] {
         switch state {
         case .judging(let hello):
-            claim = SeatClaim(author: hello.author, sign: LifeSign(sentWall: hello.wallMilliseconds, arrived: now))
+            claim = SeatClaim(author: hello.author, sign: MessageTimes(sentWall: hello.wallMilliseconds, arrived: now))
         case .reseating(let reseat):
-            claim = SeatClaim(author: reseat.author, sign: LifeSign(sentWall: reseat.wallMilliseconds, arrived: now))
+            claim = SeatClaim(
+                author: reseat.author, sign: MessageTimes(sentWall: reseat.wallMilliseconds, arrived: now))
         case .awaitingHello, .streaming, .refused: break
         }
         return []
@@ -227,7 +228,7 @@ package struct UplinkReceiver: Sendable {
     }
 
     private mutating func readFormer() -> [Action] {
-        guard var ask = heldRequest, downlink.meter.mayGo else { return [] }
+        guard var ask = heldRequest, downlink.meter.allowsNextBatch else { return [] }
         heldRequest = nil
         ask.maximumBytes = .init(downlink.meter.batchBytes(Int(ask.maximumBytes)))
         return [.readFormer(ask)]
@@ -239,7 +240,7 @@ package struct UplinkReceiver: Sendable {
         return []
     }
 
-    private func refusal(of hello: Hello, _ knowledge: AuthorKnowledge) -> Refusal? {
+    private func refusal(of hello: Hello, _ knowledge: AuthorSessionState) -> Refusal? {
         guard knowledge.territory == territory else {
             return Refusal(
                 code: .wrongName,
@@ -303,19 +304,21 @@ package struct UplinkReceiver: Sendable {
         case (.streaming, .formerAsked(let ask)) where !isReadingFormer:
             isReadingFormer = true
             heldRequest = ask
-            return usePass() + readFormer()
+            return markSessionTokenUsed() + readFormer()
         case (.streaming, .told(let told)):
             // The node can send a report or a query before the welcome arrives, so neither marks the token as used.
             return [.numbersReported(told)]
         case (.streaming, .batch(let batch)):
-            return usePass() + received(batch, digests)
-        case (.streaming, .copies(let copies)): return usePass() + [.copies(copies)]
-        case (.streaming, .carried(let piece)): return usePass() + [.carried(piece)]
+            return markSessionTokenUsed() + received(batch, digests)
+        case (.streaming, .copies(let copies)): return markSessionTokenUsed() + [.copies(copies)]
+        case (.streaming, .carried(let piece)): return markSessionTokenUsed() + [.carried(piece)]
         case (.streaming, .downlinkTaken(let position)):
-            return usePass() + taken(position, now: now)
+            return markSessionTokenUsed() + taken(position, now: now)
         case (.streaming, .keepAlive(let wall, let backlog, let isRestoring)):
-            lastKeepAlive = LifeSign(sentWall: wall, arrived: now)
-            return usePass() + [.backlogReported(min(backlog, UplinkLimits.backlog), isRestoring: isRestoring)]
+            lastKeepAlive = MessageTimes(sentWall: wall, arrived: now)
+            return markSessionTokenUsed() + [
+                .backlogReported(min(backlog, UplinkLimits.backlog), isRestoring: isRestoring)
+            ]
         case (.streaming, .question(let number, let bytes)):
             return [.question(number: number, bytes: bytes)]
         case (.streaming, .refused(let refusal)):
@@ -368,7 +371,7 @@ package struct UplinkReceiver: Sendable {
         return [.stage(batch, digests)]
     }
 
-    private mutating func usePass() -> [Action] {
+    private mutating func markSessionTokenUsed() -> [Action] {
         guard var record = pass, !record.isCurrentUsed else { return [] }
         record.isCurrentUsed = true
         pass = record

@@ -66,8 +66,8 @@ package struct UplinkSender: Sendable {
 
     /// Last entry sent in this session, or named in its hello until the welcome. The next batch continues after it.
     private var sent: Frontier
-    private var underWay: [UnderWay] = []
-    private var underWayBytes = 0
+    private var inFlight: [InFlightBatch] = []
+    private var unacknowledgedBytes = 0
     private var windowBytes = 0
     private var isSlim = false
     private var welcomeRefusal: String?
@@ -96,7 +96,7 @@ package struct UplinkSender: Sendable {
     /// True if the latest session has done its work: the centre has acknowledged entries, or none were due.
     package private(set) var hasDelivered = false
 
-    private struct UnderWay: Hashable, Sendable {
+    private struct InFlightBatch: Hashable, Sendable {
         var end: Frontier
         var bytes: Int
         var sentAt: UInt64
@@ -123,7 +123,7 @@ package struct UplinkSender: Sendable {
     }
 
     /// Limit for data on the link. The value survives the end of a session.
-    package var cap: LineCap { meter.cap }
+    package var cap: BandwidthCap { meter.cap }
 
     // MARK: Connection
 
@@ -156,8 +156,8 @@ package struct UplinkSender: Sendable {
             refusals += 1
             // The node can request a new seat at once, on the next connection. If it gets none, it has to wait for an
             // operator.
-            let isMended = refusal.code == .behind || refusal.code == .diverged
-            return isMended && refusals <= UplinkLimits.quickRefusals
+            let canRequestSeat = refusal.code == .behind || refusal.code == .diverged
+            return canRequestSeat && refusals <= UplinkLimits.quickRefusals
                 ? UplinkLimits.dialPauses.lowerBound / 2...UplinkLimits.dialPauses.lowerBound
                 : UplinkLimits.refusedPause
         }
@@ -182,22 +182,22 @@ package struct UplinkSender: Sendable {
     }
 
     /// Sets the limit for data on the link, as received from the centre.
-    package mutating func capped(_ cap: LineCap, now: UInt64, wallMilliseconds: UInt64) {
+    package mutating func capped(_ cap: BandwidthCap, now: UInt64, wallMilliseconds: UInt64) {
         meter.set(cap)
         meter.pass(now: now, wallMilliseconds: wallMilliseconds)
     }
 
     /// Notes the bytes that this node has sent to the centre since its start, on all connections.
-    package mutating func count(sent total: Int) { meter.count(total: total, isSettled: underWay.isEmpty) }
+    package mutating func count(sent total: Int) { meter.count(total: total, isSettled: inFlight.isEmpty) }
 
     /// Bytes of another log's entries that the next batch may have; nil while the cap allows none.
-    package var roomForCarried: Int? { meter.mayGo ? meter.batchBytes(batchSize.bytes) : nil }
+    package var partnerBatchBytes: Int? { meter.allowsNextBatch ? meter.batchBytes(batchSize.bytes) : nil }
 
     /// Charges entries of another log to the link's cap.
     package mutating func spend(carried bytes: Int) { meter.spend(bytes) }
 
     /// Adapts the size of batches to the time that the centre took to acknowledge entries of another log.
-    package mutating func carriedArrived(after milliseconds: UInt64) { batchSize.adapt(to: milliseconds) }
+    package mutating func partnerBatchAcknowledged(after milliseconds: UInt64) { batchSize.adapt(to: milliseconds) }
 
     /// True if the centre has sent nothing for so long that the session counts as lost.
     package func isSilent(now: UInt64) -> Bool { now >= lastHeard + UplinkLimits.deadMilliseconds }
@@ -296,7 +296,7 @@ package struct UplinkSender: Sendable {
             return [.answered(number: number, bytes: bytes)]
         case (.streaming, .keepAlive):
             // A cap can hold the whole backlog for hours.
-            if underWay.isEmpty, !isReading { hasDelivered = true }
+            if inFlight.isEmpty, !isReading { hasDelivered = true }
             return []
         case (.comparing, .keepAlive):
             return []
@@ -368,14 +368,14 @@ package struct UplinkSender: Sendable {
             earlyFrontier = frontier
             return next()
         }
-        while let first = underWay.first, first.end.index <= frontier.index {
+        while let first = inFlight.first, first.end.index <= frontier.index {
             if first.end.index == frontier.index, first.end.digest != frontier.digest {
                 let reason = "this node and the centre hold different logs up to entry \(frontier.index)"
                 return refused(Refusal(code: .diverged, reason: reason), tellingCentre: true)
             }
-            underWayBytes -= first.bytes
+            unacknowledgedBytes -= first.bytes
             batchSize.adapt(to: now - min(now, first.sentAt))
-            underWay.removeFirst()
+            inFlight.removeFirst()
         }
         acknowledged = frontier
         hasDelivered = true
@@ -416,8 +416,8 @@ package struct UplinkSender: Sendable {
         }
         let end = Frontier(author: held.author, index: sent.index + UInt64(entries.count), digest: digest)
         sent = end
-        underWay.append(UnderWay(end: end, bytes: bytes, sentAt: now))
-        underWayBytes += bytes
+        inFlight.append(InFlightBatch(end: end, bytes: bytes, sentAt: now))
+        unacknowledgedBytes += bytes
         meter.spend(bytes)
         var actions: [Action] = [
             .send(
@@ -434,11 +434,11 @@ package struct UplinkSender: Sendable {
 
     /// Reads the next range if there are entries to send and the window has room for a batch of useful size.
     private mutating func next() -> [Action] {
-        guard case .streaming = state, !isReading, sent.index < held.index, meter.mayGo else { return [] }
+        guard case .streaming = state, !isReading, sent.index < held.index, meter.allowsNextBatch else { return [] }
         guard sent.index < sendsUpTo ?? .max else { return [] }
-        let room = windowBytes - underWayBytes
-        let hasRoom = underWay.count < UplinkLimits.batchesUnderWay && room >= min(batchSize.bytes, windowBytes / 4)
-        guard underWay.isEmpty || hasRoom else {
+        let room = windowBytes - unacknowledgedBytes
+        let hasRoom = inFlight.count < UplinkLimits.maxBatchesInFlight && room >= min(batchSize.bytes, windowBytes / 4)
+        guard inFlight.isEmpty || hasRoom else {
             // The centre acknowledges no batches below `earlyFrontier`, so the window would stay full forever.
             guard let early = earlyFrontier.take() else { return [] }
             hasDelivered = true
@@ -449,8 +449,8 @@ package struct UplinkSender: Sendable {
     }
 
     private mutating func forgetSession() {
-        underWay.removeAll()
-        underWayBytes = 0
+        inFlight.removeAll()
+        unacknowledgedBytes = 0
         batchSize = BatchSize()
         isReading = false
         earlyFrontier = nil

@@ -51,7 +51,8 @@ package struct PasswordHash: Hashable, Sendable {
     private static func hash(of password: String, salt: [UInt8], cost: EpochSlot.Cost) -> [UInt8] {
         // HMAC, which scrypt uses, treats a password and the same password with zeros appended as equal. Their hashes
         // differ.
-        let digest = Array(SHA256.hash(data: Array("esep password".utf8) + Array(DrawnPassword.plain(password).utf8)))
+        let digest = Array(
+            SHA256.hash(data: Array("esep password".utf8) + Array(GeneratedPassword.plain(password).utf8)))
         do {
             let key = try KDF.Scrypt.deriveKey(
                 from: digest, salt: salt, outputByteCount: hashLength, rounds: 1 << Int(cost.logRounds),
@@ -64,7 +65,7 @@ package struct PasswordHash: Hashable, Sendable {
 }
 
 /// Randomly generated password. Users copy and type it, so it has no look-alike characters.
-package enum DrawnPassword {
+package enum GeneratedPassword {
     /// Letters without i, l, o, q and v. Each one adds 4.4 bits.
     private static let letters = Array("abcdefghjkmnprstuwxyz".utf8)
     private static let groups = 6

@@ -4,7 +4,7 @@ import CryptoExtras
 /// Context to which an encrypted block is bound. Decryption fails with any other context.
 ///
 /// Its bytes are the additional authenticated data: record id (16 bytes) ‖ author (4) ‖ slot (2), big-endian.
-package struct SealingPlace: Hashable, Sendable {
+package struct SealingContext: Hashable, Sendable {
     package var recordHigh: UInt64
     package var recordLow: UInt64
     package var author: UInt32
@@ -59,7 +59,7 @@ package enum Sealing {
     private static let nonceLength = 12
 
     package static func seal(
-        _ plain: [UInt8], key: Secret, leaf: UInt64, salt: UInt64, at place: SealingPlace, cipher: Cipher = .gcmSIV
+        _ plain: [UInt8], key: Secret, leaf: UInt64, salt: UInt64, at place: SealingContext, cipher: Cipher = .gcmSIV
     ) throws(SealingError) -> [UInt8] {
         let key = key.symmetricKey
         do {
@@ -82,7 +82,7 @@ package enum Sealing {
 
     /// Opens a block of either cipher.
     package static func open(
-        _ sealed: [UInt8], key: Secret, leaf: UInt64, salt: UInt64, at place: SealingPlace
+        _ sealed: [UInt8], key: Secret, leaf: UInt64, salt: UInt64, at place: SealingContext
     ) throws(SealingError) -> [UInt8] {
         guard sealed.count >= tagLength else { throw .truncated }
         let key = key.symmetricKey

@@ -20,7 +20,7 @@ package enum Message: Hashable, Sendable {
     /// Key for sealing bundles, sent by the centre to a joining territory before the answer.
     case bundleKey(BundleKey)
     /// Limit for data on the line, sent by the centre to a territory before its welcome.
-    case lineCap(LineCap)
+    case lineCap(BandwidthCap)
     /// Sent by the centre: the renewed certificate (DER) of the territory's node, for the same name and key. Sent only
     /// to nodes of level 2 or higher, because the first release closes the connection at an unknown message.
     case certificate([UInt8])

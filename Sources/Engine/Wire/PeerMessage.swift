@@ -11,7 +11,7 @@ package enum PeerMessage: Hashable, Sendable {
     /// Request for all keys, because an entry needs a key that this node lacks.
     case keysWanted
     /// Offer of a copy of the store that is ready to be fetched.
-    case copyOffered(StoreCopy)
+    case copyOffered(StoreSnapshot)
     /// Request for the copy with this digest, from this offset on.
     case copyWanted(digest: Digest, offset: UInt64)
     case copyPart(digest: Digest, offset: UInt64, bytes: [UInt8])
@@ -126,7 +126,7 @@ package struct PeerState: Hashable, Sendable {
 
 /// Raft snapshot: the leader's store at an applied index, followed by the search index. A follower fetches it if the
 /// leader has compacted the Raft entries that the follower lacks.
-package struct StoreCopy: Hashable, Sendable {
+package struct StoreSnapshot: Hashable, Sendable {
     package var head: SnapshotHead
     package var bytes: UInt64
     /// Length of the search index at the end of `bytes`. At 0 the follower rebuilds the index from the store.
@@ -282,8 +282,8 @@ extension PeerRefusal: StrictMessage {
     }
 }
 
-extension StoreCopy: StrictMessage {
-    static var blank: StoreCopy { StoreCopy(head: .blank, bytes: 0, digest: Digest()) }
+extension StoreSnapshot: StrictMessage {
+    static var blank: StoreSnapshot { StoreSnapshot(head: .blank, bytes: 0, digest: Digest()) }
 
     mutating func fields(_ coder: inout some FieldCoder) throws(WireError) {
         try coder.value(1, &head.mark.index, "index")

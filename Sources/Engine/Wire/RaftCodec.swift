@@ -17,35 +17,35 @@ extension RaftMessage: WireMessage {
 extension RaftMessage.Body: FieldChoice {
     func put(into writer: inout ProtoWriter) {
         switch self {
-        case .askPreVote(let last): writer.present(4, last)
+        case .requestPreVote(let last): writer.present(4, last)
         case .preVote(let granted): writer.present(5, granted)
-        case .askVote: writer.message(6, self)
+        case .requestVote: writer.message(6, self)
         case .vote(let granted): writer.present(7, granted)
         case .append(let append): writer.present(8, append)
         case .appended(let match): writer.present(9, match)
         case .appendRefused: writer.message(10, self)
         case .heartbeat(let heartbeat): writer.present(11, heartbeat)
-        case .heartbeatHeard(let round): writer.present(12, round)
+        case .heartbeatResponse(let round): writer.present(12, round)
         case .staleTerm: writer.present(13, true)
         case .snapshot(let head): writer.present(14, head)
-        case .standNow: writer.present(15, true)
+        case .timeoutNow: writer.present(15, true)
         }
     }
 
     init?(_ tag: ProtoReader.Tag, reading reader: inout ProtoReader) throws(WireError) {
         switch (tag.field, tag.form) {
-        case (4, ProtoWriter.lengthForm): self = .askPreVote(last: try reader.value("last"))
+        case (4, ProtoWriter.lengthForm): self = .requestPreVote(last: try reader.value("last"))
         case (5, ProtoWriter.varintForm): self = .preVote(granted: try reader.value("vote"))
-        case (6, ProtoWriter.lengthForm): self = try reader.fill(.askVote(last: .zero, transfer: false))
+        case (6, ProtoWriter.lengthForm): self = try reader.fill(.requestVote(last: .zero, transfer: false))
         case (7, ProtoWriter.varintForm): self = .vote(granted: try reader.value("vote"))
         case (8, ProtoWriter.lengthForm): self = .append(try reader.value("append"))
         case (9, ProtoWriter.varintForm): self = .appended(match: try reader.value("match"))
         case (10, ProtoWriter.lengthForm): self = try reader.fill(.appendRefused(at: 0, hint: .zero))
         case (11, ProtoWriter.lengthForm): self = .heartbeat(try reader.value("heartbeat"))
-        case (12, ProtoWriter.varintForm): self = .heartbeatHeard(round: try reader.value("round"))
+        case (12, ProtoWriter.varintForm): self = .heartbeatResponse(round: try reader.value("round"))
         case (13, ProtoWriter.varintForm), (15, ProtoWriter.varintForm):
             let _: Bool = try reader.value("flag")
-            self = tag.field == 13 ? .staleTerm : .standNow
+            self = tag.field == 13 ? .staleTerm : .timeoutNow
         case (14, ProtoWriter.lengthForm): self = .snapshot(try reader.value("snapshot"))
         default: return nil
         }
@@ -56,10 +56,10 @@ extension RaftMessage.Body: FieldChoice {
 extension RaftMessage.Body: FieldList {
     mutating func fields(_ coder: inout some FieldCoder) throws(WireError) {
         switch self {
-        case .askVote(var last, var transfer):
+        case .requestVote(var last, var transfer):
             try coder.value(1, &last, "last")
             try coder.value(2, &transfer, "transfer")
-            self = .askVote(last: last, transfer: transfer)
+            self = .requestVote(last: last, transfer: transfer)
         case .appendRefused(var at, var hint):
             try coder.value(1, &at, "index")
             try coder.value(2, &hint, "hint")
@@ -70,11 +70,11 @@ extension RaftMessage.Body: FieldList {
 }
 
 extension RaftMessage.Heartbeat: WireMessage {
-    static var blank: Self { Self(commit: 0, told: 0, round: 0) }
+    static var blank: Self { Self(commit: 0, acknowledged: 0, round: 0) }
 
     mutating func fields(_ coder: inout some FieldCoder) throws(WireError) {
         try coder.value(1, &commit, "commit")
-        try coder.value(2, &told, "told")
+        try coder.value(2, &acknowledged, "told")
         try coder.value(3, &round, "round")
     }
 }
@@ -89,7 +89,7 @@ extension SnapshotHead: WireMessage {
 }
 
 extension RaftMessage.Append: WireMessage {
-    static var blank: Self { Self(previous: .zero, entries: [], commit: 0, told: 0) }
+    static var blank: Self { Self(previous: .zero, entries: [], commit: 0, acknowledged: 0) }
 
     init(reading reader: inout ProtoReader) throws(WireError) {
         self = try reader.message(.blank)
@@ -104,7 +104,7 @@ extension RaftMessage.Append: WireMessage {
     mutating func fields(_ coder: inout some FieldCoder) throws(WireError) {
         try coder.value(1, &previous, "previous")
         try coder.value(2, &commit, "commit")
-        try coder.value(3, &told, "told")
+        try coder.value(3, &acknowledged, "told")
         try coder.list(4, &entries, "append", most: Limits.batchEntries)
     }
 }

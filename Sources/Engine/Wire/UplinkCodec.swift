@@ -176,8 +176,8 @@ extension Downlink: WireMessage {
     }
 }
 
-extension LineCap: WireMessage {
-    static var blank: LineCap { .none }
+extension BandwidthCap: WireMessage {
+    static var blank: BandwidthCap { .none }
 
     mutating func fields(_ coder: inout some FieldCoder) throws(WireError) {
         try coder.value(1, &bytesPerSecond, "rate")

@@ -6,7 +6,7 @@ import Synchronization
 /// a cancellation with that ticket when the client leaves.
 final class ForwardedClients: Sendable {
     struct Key: Hashable {
-        var asker: Asker
+        var asker: ForwardingPeer
         var ticket: String
     }
 
@@ -17,7 +17,7 @@ final class ForwardedClients: Sendable {
     static func cancellation(of ticket: String) -> [UInt8] { mark + Array(ticket.utf8) }
 
     /// Returns false if the message is not a cancellation.
-    func cancel(_ message: [UInt8], from asker: Asker) -> Bool {
+    func cancel(_ message: [UInt8], from asker: ForwardingPeer) -> Bool {
         guard message.starts(with: Self.mark) else { return false }
         let key = Key(asker: asker, ticket: String(decoding: message.dropFirst(Self.mark.count), as: UTF8.self))
         running.withLock { $0[key] }?.leave()

@@ -46,7 +46,7 @@ package enum Forwarding {
     /// - Parameter asker: the other node, by the certificate of the session. Only a node of the centre can forward the
     ///   rights of an operator, because it has checked the operator's system account itself.
     private static func question(
-        _ bytes: [UInt8], from asker: Asker
+        _ bytes: [UInt8], from asker: ForwardingPeer
     ) throws(ProblemAnswer) -> (question: Question, claim: Claim?, ticket: String?) {
         guard let (head, body) = parts(bytes), let fields = try? JSONFields(head),
             let method = try? fields.text("method"), let segments = try? fields.texts("segments"),
@@ -136,7 +136,7 @@ package enum Forwarding {
     }
 
     /// Answers a request that another node has forwarded. A node of the centre can forward all requests.
-    package static func answer(_ bytes: [UInt8], from asker: Asker, by answering: Answering) async -> [UInt8] {
+    package static func answer(_ bytes: [UInt8], from asker: ForwardingPeer, by answering: Answering) async -> [UInt8] {
         if case .stranger(let name) = asker {
             let refusal = NodeError(
                 .forbidden, "\(name) is not a member of the centre's group. Its request was refused.",

@@ -143,7 +143,7 @@ package struct Portal: Service {
         _ address: BindAddress, server: HTTPServerBuilder, network: Network?,
         onBound: @escaping @Sendable () async -> Void
     ) -> HTTPListener {
-        let doorkeeper = Doorkeeper(
+        let doorkeeper = EarlyRequestCheck(
             isLocal: network?.isLocal ?? false, routes: network == nil ? .all : access.routes,
             requiresCertificates: access.clientAuthorityFile != nil, webServer: access.webServer)
         let pages = network.map { network in

@@ -15,7 +15,7 @@ struct Responder: Sendable {
     let answering: Answering
     /// True if the server listens on the node's own socket.
     let isOperator: Bool
-    let doorkeeper: Doorkeeper
+    let doorkeeper: EarlyRequestCheck
     /// Web pages; nil on the node's own socket, which no browser opens.
     let pages: PageServer?
 

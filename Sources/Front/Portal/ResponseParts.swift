@@ -53,7 +53,7 @@ final class ResponseParts: Sendable {
     }
 
     /// Returns nil if the message requests no part. The part is empty if this node does not hold it.
-    func part(for message: [UInt8], from asker: Asker) -> [UInt8]? {
+    func part(for message: [UInt8], from asker: ForwardingPeer) -> [UInt8]? {
         guard let words = Self.text(of: message, after: Self.partMark)?.split(separator: " ") else { return nil }
         guard words.count == 3, let offset = UInt32(words[1]), let count = UInt32(words[2]) else {
             return Self.partMark

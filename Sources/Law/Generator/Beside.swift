@@ -28,7 +28,7 @@ package struct BesideStories: Hashable, Sendable {
 
 /// Reads `beside.json`.
 struct BesideLoader {
-    let proof: StoryProof?
+    let proof: StoryValidator?
 
     func stories(_ root: Cell) throws(CatalogueDefect) -> BesideStories {
         try root.allow("about", "editions", "late")

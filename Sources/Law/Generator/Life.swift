@@ -65,7 +65,7 @@ struct Life: Sendable {
 
 /// Reads `lives.json`.
 struct LifeLoader {
-    let proof: StoryProof?
+    let proof: StoryValidator?
 
     /// Returns the common lives, and the rare lives, which have no weight.
     func lives(_ root: Cell) throws(CatalogueDefect) -> (common: [Life], rare: [Life]) {

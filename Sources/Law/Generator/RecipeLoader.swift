@@ -2,7 +2,7 @@ import Law
 
 /// Reads `recipes.json`.
 struct RecipeLoader {
-    let proof: StoryProof?
+    let proof: StoryValidator?
 
     func recipes(_ root: Cell) throws(CatalogueDefect) -> Recipes {
         try root.allow("about", "words", "stock", "envelope", "person", "members", "shared", "kinds")
@@ -34,7 +34,8 @@ struct RecipeLoader {
                 body: try cell.text("body"), bodies: try cell.required("bodies").integer(1...99), fields: fields)
         }
         for (name, cell) in shared where !used.contains(name) { proof?.unused("table", name, cell) }
-        func table(_ name: StaticString, _ place: StoryProof.Place) throws(CatalogueDefect) -> [String: FieldRecipe] {
+        func table(_ name: StaticString, _ place: StoryValidator.Place) throws(CatalogueDefect) -> [String: FieldRecipe]
+        {
             var fields: [String: FieldRecipe] = [:]
             for (path, value) in try root.required(name).members() {
                 let recipe = try recipe(value, reader)

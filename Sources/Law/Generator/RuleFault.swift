@@ -37,7 +37,7 @@ package struct RuleFault: Hashable, Sendable {
 
 /// Reads `faults.json`.
 struct FaultLoader {
-    let proof: StoryProof?
+    let proof: StoryValidator?
 
     func faults(_ root: Cell) throws(CatalogueDefect) -> [RuleFault] {
         try root.allow("about", "faults")

@@ -31,7 +31,7 @@ package struct Stories: Sendable {
     }
 
     /// The proof refers to places in the files, so it ends while they are open.
-    private static func load(_ files: DataFiles, proof: StoryProof?) throws(CatalogueDefect) -> Stories {
+    private static func load(_ files: DataFiles, proof: StoryValidator?) throws(CatalogueDefect) -> Stories {
         var json = files
         let year = try RealYear(json.files.removeValue(forKey: RealYear.file) ?? [])
         return try json.reading { files throws(CatalogueDefect) in
@@ -55,7 +55,7 @@ package struct Stories: Sendable {
     /// Returns the names in the files that the edition lacks (kinds, fields, codes and rules), and names that nothing
     /// uses. If a file cannot be read, the last defect says why.
     package static func defects(of files: DataFiles, against edition: Edition) -> [CatalogueDefect] {
-        let proof = StoryProof(edition: edition)
+        let proof = StoryValidator(edition: edition)
         do throws(CatalogueDefect) {
             _ = try load(files, proof: proof)
             return proof.found
@@ -68,7 +68,7 @@ package struct Stories: Sendable {
 /// Reads the four files. With a proof, also checks every name against an edition.
 struct StoryLoader {
     let files: [String: SourceFile]
-    let proof: StoryProof?
+    let proof: StoryValidator?
 
     func load(_ year: RealYear) throws(CatalogueDefect) -> Stories {
         // Lives come first, because recipes refer to their ways.

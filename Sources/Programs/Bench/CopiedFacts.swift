@@ -89,7 +89,7 @@ struct CopiedFacts {
         let path = folder + "/copies.sqlite"
         defer { ScratchStore.remove(path) }
         let file = try ScratchStore.open(path)
-        try file.turn { connection in
+        try file.transaction { connection in
             try connection.execute("ATTACH \(SQLText.string(store)) AS given")
             try work(connection)
         }

@@ -50,7 +50,7 @@ struct DestroyBench {
             limit: Self.quietRegistrations)
         var figures: [Figure] = []
         try await stage.withNode(names[0]) { node in
-            guard let centre = node as? any DestructionAccess, let journal = node as? any JournalWriting else {
+            guard let centre = node as? any DestructionAccess, let journal = node as? any AuditLogWriting else {
                 throw Failure("\(names[0].name) is no node of the centre.")
             }
             try await stage.makeLeader(names[0], journal, through: names[1])

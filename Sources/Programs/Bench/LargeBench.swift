@@ -174,7 +174,7 @@ struct LargeBench {
         let names = cards.indices.map { (sender: "KZ-75-ADM-\($0 % 20)", id: "kz-75-all-\($0)") }
         let begun = clock()
         for first in stride(from: 0, to: cards.count, by: 500) {
-            try store.turn { connection in
+            try store.transaction { connection in
                 let insert = try connection.statement("INSERT INTO card(sender, id, bytes) VALUES(?, ?, ?)")
                 for place in first..<min(first + 500, cards.count) {
                     try insert.run(names[place].sender, names[place].id, cards[place])

@@ -40,7 +40,7 @@ enum MachineLimits {
         return try stored { () throws(StorageError) in
             let file = try ScratchStore.open(path)
             let begun = ContinuousClock.now
-            try file.turn { connection in
+            try file.transaction { connection in
                 try connection.execute("ATTACH \(SQLText.string(store)) AS given")
                 let parts = try parts(of: connection)
                 // Indices are created before the rows, as in the node's own store. Creating them afterwards is cheaper.
@@ -91,7 +91,7 @@ enum MachineLimits {
         begun = ContinuousClock.now
         var sealedBytes = 0
         for (leaf, block) in packed.enumerated() {
-            let place = SealingPlace(recordHigh: UInt64(leaf), recordLow: 1, author: 1, slot: 1)
+            let place = SealingContext(recordHigh: UInt64(leaf), recordLow: 1, author: 1, slot: 1)
             guard let key = tree.leafKey(UInt64(leaf)),
                 let sealed = try? Vault.Sealing.seal(block, key: key, leaf: UInt64(leaf), salt: 7, at: place)
             else { preconditionFailure("a fresh key tree has no leaf \(leaf)") }

@@ -6,7 +6,7 @@ enum ScratchStore {
     static func open(_ path: String, tables: [String] = []) throws(StorageError) -> DatabaseFile {
         let owner = FileOwner(cluster: [UInt8](repeating: 0, count: 16), node: "benchmark")
         return try DatabaseFile(
-            path: path, schema: Schema(kind: "benchmark", steps: tables), owner: owner, promise: .durable)
+            path: path, schema: Schema(kind: "benchmark", steps: tables), owner: owner, durability: .durable)
     }
 
     static func remove(_ path: String) {

@@ -135,7 +135,7 @@ final class Stage {
 
     /// Makes a node of this process the leader, by commands to another node. The node itself answers no command, so
     /// only a successful commit shows that it leads.
-    func makeLeader(_ node: StageNode, _ journal: any JournalWriting, through other: StageNode) async throws {
+    func makeLeader(_ node: StageNode, _ journal: any AuditLogWriting, through other: StageNode) async throws {
         for _ in 0..<120 {
             if (try? await journal.writeJournal("bench", terms: "lead", Caller(officer: "bench"))) != nil { return }
             _ = try? Self.run(

@@ -4,7 +4,7 @@ import Contract
 import Terminal
 
 /// Options shared by the commands that change a territorial office.
-struct BodyOptions: ParsableArguments {
+struct OfficeOptions: ParsableArguments {
     @OptionGroup var act: ActOptions
     @Flag(help: "Show the result without changing anything.") var dryRun = false
     @OptionGroup var connection: Connection
@@ -60,7 +60,7 @@ struct TerritoryAdd: Command {
 
     @Argument(help: "The territory's code.") var territory: String
     @Option(help: "The territory's name.") var name: String?
-    @OptionGroup var options: BodyOptions
+    @OptionGroup var options: OfficeOptions
     func execute() async throws { try await options.change(.add, territory, name: name) }
 }
 
@@ -81,7 +81,7 @@ struct TerritoryRetire: Command {
     @Argument(help: "The territory's code.") var territory: String
     @Option(help: "The territory that receives the records. Default: only the centre keeps them.")
     var successor: String?
-    @OptionGroup var options: BodyOptions
+    @OptionGroup var options: OfficeOptions
     func execute() async throws { try await options.change(.retire, territory, successor: successor) }
 }
 
@@ -100,7 +100,7 @@ struct TerritoryReseat: Command {
     @Argument(help: "The territory's code.") var territory: String
     @Option(help: "Close only this node: its name or seat in `esep territory list`. Default: all nodes.") var node:
         String?
-    @OptionGroup var options: BodyOptions
+    @OptionGroup var options: OfficeOptions
     func execute() async throws { try await options.change(.reseat, territory, node: node) }
 }
 

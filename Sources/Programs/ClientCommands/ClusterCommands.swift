@@ -46,7 +46,7 @@ struct ClusterStatusCommand: NodeCommand {
             let outlook = LevelOutlook(centre).map { "\n\($0.text)" } ?? ""
             return """
                 leader \(centre.leader ?? "none"), term \(centre.term), level \(DisplayText.level(centre.level))
-                \(table.text)\(troubles.joined())\(LineFaultText.lines(centre.lineFaults))\
+                \(table.text)\(troubles.joined())\(LinkFaultText.lines(centre.lineFaults))\
                 \(missingVoters(centre.members, leader: centre.leader))\(outlook)\
                 \(DerivationText.note(centre.derivedPercent))
 
@@ -59,7 +59,7 @@ struct ClusterStatusCommand: NodeCommand {
             table.add("backlog", DisplayText.grouped(node.backlog))
             table.add("centre", "\(node.centreAddress), \(node.isConnected ? "connected" : "offline")")
             table.add("centre's level", DisplayText.level(node.level))
-            return table.text + LineFaultText.lines(node.lineFaults)
+            return table.text + LinkFaultText.lines(node.lineFaults)
                 + (node.seating.map { "\n\n" + SeatingText.text($0, of: node.territory) } ?? "")
         }
     }

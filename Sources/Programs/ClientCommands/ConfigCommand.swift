@@ -118,7 +118,7 @@ struct ClusterConfig: NodeCommand {
             let request = BodyChangeRequest(
                 verb: .cap, territory: territory, rate: bandwidth.map { UInt64($0.bytes) }, from: hours?.from,
                 to: hours?.to, isDryRun: dryRun, act: fields)
-            return try await BodyOptions.send(request, connection, json: json)
+            return try await OfficeOptions.send(request, connection, json: json)
         }
         try await connection.withClient { client in
             let config: ConfigAnswer

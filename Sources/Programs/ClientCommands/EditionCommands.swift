@@ -123,7 +123,7 @@ struct CatalogueCheck: NodeCommand {
         connection.warnOfBuiltInLaw()
         let (source, base, changed) = try await EditionFolder.read(
             path, from: from.flatMap { Day(written: $0) }, connection.explicit)
-        let proof = EditionProof(source: source, base: base, changed: changed, today: today)
+        let proof = EditionValidator(source: source, base: base, changed: changed, today: today)
         let defects = proof.defects()
         let remarks = defects.isEmpty ? proof.remarks() : []
         if json {
@@ -184,7 +184,7 @@ struct CatalogueEnact: NodeCommand {
         // Before the request, because it can wait for a second officer, who should know this.
         if !json, try connection.mayUse(.listEditions) {
             let base = try await EditionFolder.editions(connection)
-            let proof = EditionProof(source: source, base: base, today: today)
+            let proof = EditionValidator(source: source, base: base, today: today)
             if proof.defects().isEmpty { proof.remarks().forEach(Console.complain) }
         }
         guard let answer: EditionAnswer = try await fetch(.enactEdition, request) else { return }

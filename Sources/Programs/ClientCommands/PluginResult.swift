@@ -74,7 +74,7 @@ extension PluginResult {
             concerns.append("The clock is \(ahead.magnitude / 60_000) minutes \(ahead > 0 ? "fast" : "slow").")
         }
         let faults = node.lineFaults.map { fault in
-            (text: "No connection to \(LineFaultText.place(fault)): \(fault.reason).", isConcern: fault.needsOperator)
+            (text: "No connection to \(LinkFaultText.place(fault)): \(fault.reason).", isConcern: fault.needsOperator)
         }
         concerns += faults.filter(\.isConcern).map(\.text)
         concerns += node.warnings.filter { $0 != reason }

@@ -51,7 +51,7 @@ struct TerritoryShow: NodeCommand {
         let since = territory.since.isEmpty ? "" : " since \(LocalTime.text(territory.since)) (UTC+5)"
         var head = Table(.text("territory"), .text(territory.territory))
         head.add("connection to the centre", (territory.isConnected ? "connected" : "offline") + since)
-        for fault in territory.lineFaults { head.add(LineFaultText.title, LineFaultText.text(fault)) }
+        for fault in territory.lineFaults { head.add(LinkFaultText.title, LinkFaultText.text(fault)) }
         if let cap = territory.cap { head.add("cap", FreshnessText.text(cap)) }
         if let count = territory.waitingDocuments {
             let hint = count > 0 ? " (`esep record unsent` lists them)" : ""

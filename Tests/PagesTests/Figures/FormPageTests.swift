@@ -368,7 +368,7 @@ struct FormPageTests {
         let present = #""layout":{"columns":[["severity"]]}"#
         #expect(forms.contains(present))
         source.files["forms.json"] = Array(forms.replacing(present, with: layout, maxReplacements: 1).utf8)
-        let defects = EditionProof(source: source, base: try Catalogue.embedded()).defects()
+        let defects = EditionValidator(source: source, base: try Catalogue.embedded()).defects()
         #expect(defects.isEmpty, "\(defects)")
         let node = CountedNode(edition: try source.load(), counts: [200])
         let names = ["form": "1-M", "period": "2026-11"]

@@ -30,7 +30,7 @@ struct ApprovalRegisterTests {
     }
 
     /// The request is carried out after this decision. So a second one must have no effect.
-    @Test func aRequestIsGivenOnce() {
+    @Test func aRequestIsApprovedOnlyOnce() {
         let register = Self.register([
             (Self.asked(1), "officer:a"), (Self.asked(2), "officer:a"), (.given(number: 1), "officer:b"),
         ])

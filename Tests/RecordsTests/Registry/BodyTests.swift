@@ -23,12 +23,12 @@ struct BodyTests {
         }
     }
 
-    @Test func aBodyIsOpenedOnce() {
+    @Test func anOfficeIsOpenedOnce() {
         #expect(refusal(.added, "KZ-99") == nil)
         for known in ["KZ-61", "KZ-75", "KZ-47"] { #expect(refusal(.added, known) == "territory-known") }
     }
 
-    @Test func aKnownBodyIsClosedOnce() {
+    @Test func aKnownOfficeIsClosedOnce() {
         #expect(refusal(.retired, "KZ-75") == nil)
         #expect(refusal(.retired, "KZ-61") == nil, "its node never joined")
         #expect(refusal(.retired, "KZ-99") == "territory-unknown")
@@ -57,7 +57,7 @@ struct BodyTests {
         for other in ["", "this log has ended", "a copy was closed by nobody"] { #expect(SeatClosure(other) == nil) }
     }
 
-    @Test func onlyAnOpenBodyGetsAnotherNode() {
+    @Test func onlyAnOpenOfficeGetsAnotherNode() {
         #expect(refusal(.reseated, "KZ-75") == nil)
         #expect(refusal(.reseated, "KZ-47") == "territory-unknown")
         #expect(refusal(.reseated, "KZ-99") == "territory-unknown")

@@ -12,7 +12,7 @@ struct HolderChangeTests {
         return holders
     }
 
-    @Test func aClosedBodyPassesARecordToItsHeir() {
+    @Test func aClosedOfficePassesARecordToItsHeir() {
         let change = holders([(3, "KZ-47"), (1, "KZ-47"), (2, "KZ-75")]).handover(from: "KZ-47", to: "KZ-61")
         #expect(change?.releases == [dot(1), dot(3)])
         #expect(change?.newHolder == "KZ-61")
@@ -23,12 +23,12 @@ struct HolderChangeTests {
         #expect(change?.releases == [dot(1)] && change?.newHolder == nil)
     }
 
-    @Test func aClosedBodyWithoutAnHeirIsOnlyReleased() {
+    @Test func aClosedOfficeWithoutAnHeirIsOnlyReleased() {
         let change = holders([(1, "KZ-47")]).handover(from: "KZ-47", to: "")
         #expect(change?.releases == [dot(1)] && change?.newHolder == nil)
     }
 
-    @Test func aRecordThatTheClosedBodyNoLongerHoldsStaysAsItIs() {
+    @Test func aRecordThatTheClosedOfficeNoLongerHoldsStaysAsItIs() {
         #expect(holders([(1, "KZ-47"), (2, "KZ-75")], released: [1]).handover(from: "KZ-47", to: "KZ-61") == nil)
     }
 

@@ -65,11 +65,11 @@ struct OfficerRegisterTests {
         #expect(register.active(role: "operator", on: Self.day) == 1)
         #expect(register.active(role: "operator", on: Day(Self.day.number + 1)) == 2)
         #expect(register.active(role: "auditor", on: Self.day) == 0)
-        #expect(register.haveBeenTwo(role: "operator", until: Self.day), "a disabled officer counts here")
-        #expect(!register.haveBeenTwo(role: "registrar", until: Self.day))
+        #expect(register.hasHadTwoOfficers(role: "operator", until: Self.day), "a disabled officer counts here")
+        #expect(!register.hasHadTwoOfficers(role: "registrar", until: Self.day))
     }
 
-    @Test func twoLoginsWithOneMarkBelongToOnePerson() {
+    @Test func twoLoginsWithOnePersonHashBelongToOnePerson() {
         let register = Self.register([
             .officerPerson(login: "a", mark: "1"), .officerPerson(login: "b", mark: "1"),
             .officerPerson(login: "c", mark: "2"),
@@ -80,7 +80,7 @@ struct OfficerRegisterTests {
         #expect(OfficerRegister().unknownPersons(among: ["d"]) == [], "each login counts as one until then")
     }
 
-    @Test func loginsWithoutAMarkAddNoPersonToTheKnownOnes() {
+    @Test func loginsWithoutAPersonHashDoNotCountAsFurtherPersons() {
         let officers = ["a", "b", "c"].map { Decision.Matter.officer(OfficerChange(.added, Self.officer($0))) }
         let marks = ["a", "b"].map { Decision.Matter.officerPerson(login: $0, mark: $0) }
         for (matters, count) in [(officers, 3), (officers + marks.prefix(1), 1), (officers + marks, 2)] {

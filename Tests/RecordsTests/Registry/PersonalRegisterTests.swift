@@ -39,7 +39,7 @@ struct PersonalRegisterTests {
         #expect(register.closures(of: Self.record).map(\.number) == [1])
     }
 
-    @Test func aDestructionAddsTheReasonsOfLooksAndNoOtherData() {
+    @Test func aDestructionAddsTheReasonsOfReadsAndNoOtherData() {
         let reasons = PersonalAct.Part.reasons(of: LogAddress(author: .centre, index: 7))
         let other = PersonalAct.Part(record: Self.record, slot: 2)
         let register = Self.register([Self.act(.block, 1, Self.parts), Self.act(.destroy, 1, [reasons, other])])
@@ -48,7 +48,7 @@ struct PersonalRegisterTests {
     }
 
     /// The record describes two persons, and its text in slot 0 can name both.
-    @Test func aTextStaysClosedUntilEachMatterAboutItHasEnded() {
+    @Test func aTextStaysHiddenUntilAllItsRestrictionCasesHaveEnded() {
         let other = [Self.parts[0], PersonalAct.Part(record: Self.record, slot: 2)]
         let acts = [Self.act(.block, 1, Self.parts), Self.act(.block, 2, other), Self.act(.destroy, 2)]
         let register = Self.register(acts + [Self.act(.unblock, 1)])

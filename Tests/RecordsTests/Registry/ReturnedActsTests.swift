@@ -49,7 +49,7 @@ struct ReturnedActsTests {
         #expect(register == before)
     }
 
-    @Test func theMatterOfALaterOfficerKeepsItsNumberAndItsData() {
+    @Test func aCaseOpenedAfterTheLossKeepsItsNumberAndItsData() {
         var register = PersonalRegister()
         register.apply(Decision(act: Self.paper("9"), matter: .personal(Self.act(.block, 1, Self.parts(7)))))
         let lost = [
@@ -61,7 +61,7 @@ struct ReturnedActsTests {
     }
 
     /// The second restriction case has the same data and the same order as the first one, which was ended.
-    @Test func aRepeatedBlockIsAMatterOfItsOwn() {
+    @Test func aRepeatedRestrictionIsASeparateCase() {
         let block = Self.paper("1")
         let lost = [
             (Self.act(.block, 1, Self.parts(1)), block), (Self.act(.unblock, 1), Self.paper("2")),
@@ -93,7 +93,7 @@ struct ReturnedActsTests {
         #expect(register.list.map(\.state) == [.blocked, .destroyed])
     }
 
-    @Test func anActWhoseMatterCannotBeginAgainIsRefused() {
+    @Test func anActWhoseCaseCannotBeReopenedIsRefused() {
         var register = PersonalRegister()
         let both = Self.parts(1) + Self.parts(2)
         for act in [Self.act(.block, 1, both), Self.act(.destroy, 1)] {

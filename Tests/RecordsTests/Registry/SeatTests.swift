@@ -57,11 +57,11 @@ struct SeatTests {
         #expect(joinRefusal(registry(), token(role: "centre")) == "token-role")
     }
 
-    @Test func noNodeJoinsAClosedBody() {
+    @Test func noNodeJoinsAClosedOffice() {
         #expect(joinRefusal(registry(closed: ["KZ-75"]), token()) == "territory-closed")
     }
 
-    @Test func aUsedTokenIsCalledUsedEvenIfItHasExpiredAndTheBodyIsClosed() {
+    @Test func aUsedTokenIsCalledUsedEvenIfItHasExpiredAndTheOfficeIsClosed() {
         let used = token("KZ-10", expires: 0, user: Self.former)
         #expect(joinRefusal(registry(closed: ["KZ-75"]), used) == "token-used")
     }
@@ -94,7 +94,7 @@ struct SeatTests {
 
     @Test func aNewSeatEndsOnlyTheLogThatAsked() throws {
         var registry = registry([2: "KZ-75", 4: "KZ-75", 5: "KZ-75"])
-        registry.keepsSeatsApart = true
+        registry.replacesSeatsIndividually = true
         let all = [2, 4, 5].map { AuthorNumber($0) }
         for author in all {
             #expect(try reseat(registry, former: author) == .new(replacing: [author]))
@@ -138,7 +138,7 @@ struct SeatTests {
         #expect(refusal(registry) == Registry.Refusal("closed", "by act 1"))
     }
 
-    @Test func aClosedBodyGetsNoSeat() {
+    @Test func aClosedOfficeGetsNoSeat() {
         #expect(refusal(registry(closed: ["KZ-75"]))?.code == "closed")
         #expect(refusal(registry(closed: ["KZ-75"]), .rebuilt, token())?.code == "closed")
     }

@@ -130,7 +130,7 @@ extension ConsensusWorld {
     /// Ends the node for good if one of these rows is damaged. A node never serves a damaged row.
     private func meetsDamage(_ node: SimulatedNode, _ first: LogIndex, _ last: LogIndex) -> Bool {
         guard node.store.isDamaged(from: first, through: last), shellBug != .damagedRowServed else { return false }
-        endForGood(node, "reads a damaged row")
+        stopPermanently(node, "reads a damaged row")
         return true
     }
 

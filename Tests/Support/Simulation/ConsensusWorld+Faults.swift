@@ -84,7 +84,7 @@ extension ConsensusWorld {
     }
 
     /// Ends the node for good.
-    func endForGood(_ node: SimulatedNode, _ why: String) {
+    func stopPermanently(_ node: SimulatedNode, _ why: String) {
         say("\(node.id) \(why): it ends for good")
         if rollback?.id == node.id { rollback = nil }
         end(node)
@@ -121,7 +121,7 @@ extension ConsensusWorld {
             countedAsLost.insert(node.id)
         case .diskLost:
             guard mayLose(node.id) else { return }
-            guard shellBug == .lostDiskReturns else { return endForGood(node, "loses its disk (\(shown))") }
+            guard shellBug == .lostDiskReturns else { return stopPermanently(node, "loses its disk (\(shown))") }
             end(node)
             node.store = SimulatedStore(SimulatedStore.Image(founding: []))
             agenda.add(.restart(node), after: dice.next(in: 1_000...500_000))
@@ -191,7 +191,7 @@ extension ConsensusWorld {
     func judgeRollback(_ open: Rollback, _ node: SimulatedNode) throws(Violation) {
         if node.standing.role == .damaged {
             rollback = nil
-            return endForGood(node, "knows that its data are lost")
+            return stopPermanently(node, "knows that its data are lost")
         }
         let durable = node.store.durable
         // A leader that has cut its log up to this index cannot answer. Then the commit index of the node itself

@@ -35,7 +35,7 @@ extension ConsensusWorld {
                 + "\(node.copies.keys.sorted()) and \(node.leftCopies) that were left behind")
     }
 
-    /// Cuts the log behind the applied entries if space is limited, as `LogCutting` does.
+    /// Cuts the log behind the applied entries if space is limited, as `LogCompactionPolicy` does.
     func cutLog(_ node: SimulatedNode, _ application: Replica.CommittedRange) {
         guard diskSize != nil, application.first.previous.number / 64 != application.last.number / 64 else { return }
         enqueue(.compact(through: node.replica.compactionPoint(entriesMax: Self.entriesKept)), for: node)
@@ -78,7 +78,7 @@ extension ConsensusWorld {
     }
 
     /// Removes inputs that arrived while the disk was full. Requests were refused; messages and ticks are lost.
-    func takeWithoutSpace(_ node: SimulatedNode) throws(Violation) {
+    func handleWhileDiskFull(_ node: SimulatedNode) throws(Violation) {
         node.isWaitingForSpace = false
         let inputs = node.inbox
         node.inbox = []

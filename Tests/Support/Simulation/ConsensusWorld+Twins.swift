@@ -6,7 +6,7 @@ extension ConsensusWorld {
     func putBack(_ node: SimulatedNode, _ dice: inout SplitMix, _ shown: String) {
         guard !node.isDead, twin == nil, node.store.older != nil, mayLose(node.id) else { return }
         guard shellBug == .putBackVotes else {
-            return endForGood(node, "detects that its files were restored (\(shown))")
+            return stopPermanently(node, "detects that its files were restored (\(shown))")
         }
         _ = node.store.rollBack()
         say("\(shown): the files of \(node.id) are restored to \(node.store.current.last)")
@@ -63,7 +63,7 @@ extension ConsensusWorld {
         second.end()
         twin = nil
         guard !first.isDead else { return }
-        guard chance.next(below: 2) == 0 else { return endForGood(first, "ran twice") }
+        guard chance.next(below: 2) == 0 else { return stopPermanently(first, "ran twice") }
         say("the clone of \(first.id) is switched off")
         network.admit(first.id)
         countedAsLost.remove(first.id)

@@ -184,7 +184,7 @@ package final class ConsensusWorld {
     private func start(_ node: SimulatedNode) throws(Violation) {
         guard !node.isUp, !node.isDead else { return }
         if node.store.isDamagedAtStart, shellBug != .damagedRowServed {
-            return endForGood(node, "finds a damaged row at its start")
+            return stopPermanently(node, "finds a damaged row at its start")
         }
         do throws(Replica.Damage) {
             var replica = try Replica(id: node.id, limits: mix.limits, stored: node.store.current.stored)
@@ -225,7 +225,7 @@ package final class ConsensusWorld {
         guard agenda.now >= node.pausedUntil else {
             return agenda.add(.turn(node, run: run), after: Int(node.pausedUntil - agenda.now))
         }
-        if node.isWaitingForSpace, agenda.now >= node.fullUntil { try takeWithoutSpace(node) }
+        if node.isWaitingForSpace, agenda.now >= node.fullUntil { try handleWhileDiskFull(node) }
         if agenda.now < node.fullUntil, try turnOnFullDisk(node) { return }
         let turn = step(node)
         trace.note(.step, node.id, agenda.now)
@@ -273,7 +273,7 @@ package final class ConsensusWorld {
         }
         if now.role == .damaged, rollback?.id != node.id {
             guard node.hasLostData else { throw Violation("no false alarm", "\(node.id) believes its data lost") }
-            return endForGood(node, "knows that its data are lost")
+            return stopPermanently(node, "knows that its data are lost")
         }
         try stable.holds(node)
         guard now.role == .leader else { return }

@@ -87,10 +87,10 @@ final class CentreHost {
     /// Copies of this node's store on their way to followers. The log is not cut meanwhile.
     var copies: [ReplicaID: SentCopy] = [:]
     /// Copies of the store that this node offers to followers, and the files of the present copy.
-    var offers = CopyOffers(now: SystemWorld.origin)
+    var offers = SnapshotOffers(now: SystemWorld.origin)
     var copy: DiskImage?
     /// Copy that this node receives, and the bytes received so far.
-    var inHand = CopyInHand()
+    var inHand = HeldSnapshot()
     var incoming: [UInt8] = []
     /// Pieces of logs that arrived in bundles, by author.
     var stagedBundles: [UInt32: SystemWorld.StagedBundles] = [:]
@@ -104,7 +104,7 @@ final class CentreHost {
     /// Log index through which the log was cut, because keys for earlier entries are deleted.
     var cut: LogIndex { erasureCut.cut }
     /// Keys are deleted every half second, so a member gets ten whole seconds to apply a destruction.
-    private static var newErasureCut: ErasureCut { ErasureCut(patience: .milliseconds(10_500)) }
+    private static var newErasureCut: ErasureCompaction { ErasureCompaction(patience: .milliseconds(10_500)) }
 
     static let cluster = [UInt8](repeating: 7, count: 16)
     static let owner = FileOwner(cluster: cluster, node: "centre")
@@ -210,7 +210,7 @@ final class CentreHost {
         for copy in copies.values { copy.disk.remove() }
         (copies, staged) = ([:], nil)
         removeCopy()
-        (offers, inHand, incoming) = (CopyOffers(now: SystemWorld.origin), CopyInHand(), [])
+        (offers, inHand, incoming) = (SnapshotOffers(now: SystemWorld.origin), HeldSnapshot(), [])
         try log.close()
         try store.close()
         try store.index.close()
@@ -276,7 +276,7 @@ final class CentreHost {
         return applied
     }
 
-    /// Deletes keys whose orders are on the disk, as `KeyErasure.tendErasures` does.
+    /// Deletes keys whose orders are on the disk, as `KeyErasure.runErasures` does.
     func eraseKeys(planted: PlantedNodeBug?) throws {
         guard let store, let keys else { return }
         let before = disk.committedLogBytes(Self.file)
@@ -367,10 +367,10 @@ final class CentreHost {
     /// Size of the store.
     var storeBytes: UInt64 { disk.bytes(Self.file) }
 
-    /// Returns true if the disk has room for a copy, as `CopySender.lack` finds.
+    /// Returns true if the disk has room for a copy, as `SnapshotSender.lack` finds.
     var hasRoomForCopy: Bool {
         guard let room else { return true }
-        return CopyOffers.bytesNeeded(store: storeBytes, index: disk.bytes(Self.indexFile)) <= room
+        return SnapshotOffers.bytesNeeded(store: storeBytes, index: disk.bytes(Self.indexFile)) <= room
     }
 
     /// Deletes the copy that was made for followers.

@@ -243,7 +243,7 @@ final class LostCentre {
     /// Moves the adopted entries to the log of the new node.
     private func move(in heir: TerritoryStore, openedBy keys: NodeKeys) throws {
         let sealer = Sealer(author: heir.seat.author, salt: UInt64(heir.seat.author.number), leaves: Leaves(after: 0))
-        let moving = Moving(
+        let moving = QuarantineMover(
             store: heir, blind: SimulatedKeys.blind, catalogue: { Papers.catalogue }, level: { .newest }
         ) { entry, at, salt in
             guard case .document(let document) = entry.body else { return [] }

@@ -35,8 +35,8 @@ final class SimulatedKeys: Sendable {
         return RecordID(high: name.high, low: name.low)
     }
 
-    private static func place(_ author: AuthorNumber, _ record: RecordID, _ slot: UInt16) -> SealingPlace {
-        SealingPlace(recordHigh: record.high, recordLow: record.low, author: author.number, slot: slot)
+    private static func place(_ author: AuthorNumber, _ record: RecordID, _ slot: UInt16) -> SealingContext {
+        SealingContext(recordHigh: record.high, recordLow: record.low, author: author.number, slot: slot)
     }
 
     func seal(

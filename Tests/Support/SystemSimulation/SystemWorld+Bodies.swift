@@ -4,7 +4,7 @@ import Records
 import Roles
 import Simulation
 
-/// Closes bodies or gives them another node, as `BodyOperations.changeBody` and `handOverClosed` do, and removes the
+/// Closes bodies or gives them another node, as `OfficeOperations.changeBody` and `handOverClosed` do, and removes the
 /// machines of closed bodies.
 extension SystemWorld {
     /// Returns the bodies that are closed in the leader's applied state, each with its successor or an empty string.

@@ -114,7 +114,7 @@ extension SystemWorld {
         // The node may have deleted the key of the receipt. It then needs another export and its receipt.
         if let file = receipt.file, try !host.canOpen(file) { return }
         let own = try store.digest(at: min(receipt.frontier.index, state.last))?.digest
-        switch CarriedFrontier(receipt.frontier, last: state.last, own: own) {
+        switch FrontierComparison(receipt.frontier, last: state.last, own: own) {
         case .isAhead, .differs:
             // The node may already have a new seat, and not have restarted under it yet.
             guard host.isSuspect || host.identity.seat != host.seat else {
@@ -199,7 +199,7 @@ extension SystemWorld {
         }
     }
 
-    func answered(_ ticket: Ticket, _ outcome: CarriedOutcome, by host: CentreHost) throws {
+    func answered(_ ticket: Ticket, _ outcome: BundledBatchOutcome, by host: CentreHost) throws {
         guard let author = carried.removeValue(forKey: ticket.number) else { return }
         switch outcome {
         case .taken, .repeated:
@@ -216,7 +216,7 @@ extension SystemWorld {
     }
 
     /// Submits staged pieces after the missing entries before them have arrived, by line or in another bundle.
-    func tendBundles() throws {
+    func maintainBundles() throws {
         guard let host = leader else { return }
         for author in host.stagedBundles.keys.sorted() { try advance(author, at: host) }
     }

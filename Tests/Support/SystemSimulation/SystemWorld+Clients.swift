@@ -77,7 +77,7 @@ extension SystemWorld {
         // Other seeds keep the bytes of their entries, on which their events depend.
         var act = amendment(
             shown.entries, sender: host.name, target: SimulatedKeys.identity(first.document), host.sealer,
-            names: hasPartners || isMixed ? LastingNames(shown.entries) : LastingNames())
+            names: hasPartners || isMixed ? StableEntryNames(shown.entries) : StableEntryNames())
         if hasPartners || isMixed { act?.meant.seen = try digests(of: shown.entries, at: host) }
         return act
     }
@@ -128,7 +128,7 @@ extension SystemWorld {
     /// Returns the change of an officer who sees these entries: mostly to fields with a discrepancy, else to any field.
     private func amendment(
         _ entries: [ReadEntry], sender: String, target: RecordID, _ sealer: Sealer,
-        names: LastingNames = LastingNames()
+        names: StableEntryNames = StableEntryNames()
     ) -> (draft: Draft, meant: ClientOracle.Meant)? {
         guard let view = entries.merged, let first = entries.first(where: \.opens),
             let kind = Papers.kind(first.document), let fields = Papers.correctable[kind.code], !fields.isEmpty
@@ -161,7 +161,7 @@ extension SystemWorld {
     /// - Parameter retried: number of the document that this one repeats.
     func amendment(
         _ act: DocumentAct, _ changes: [Change], of entries: [ReadEntry], sender: String, target: RecordID,
-        _ sealer: Sealer, names: LastingNames = LastingNames(), retried: UInt64? = nil
+        _ sealer: Sealer, names: StableEntryNames = StableEntryNames(), retried: UInt64? = nil
     ) -> (draft: Draft, meant: ClientOracle.Meant)? {
         guard let first = entries.first(where: \.opens), let kind = Papers.kind(first.document),
             var writes = try? entries.merged?.correction(changes)

@@ -52,7 +52,7 @@ extension SystemWorld {
         let isBlocked = [true, false].contains { isUpward in
             isClosed(host, door, isUpward: isUpward) || target.map { isCut(door, $0, isUpward: isUpward) } == true
         }
-        let limit = call.isHurried ? Int(UplinkLimits.hurriedMilliseconds) * 1_000 : Self.connectLimit
+        let limit = call.hasShortTimeout ? Int(UplinkLimits.hurriedMilliseconds) * 1_000 : Self.connectLimit
         let time = isBlocked ? limit : 6 * chance.next(in: mix.delay)
         agenda.add(.dialEnds(host, run: host.run, door, target, isBlocked: isBlocked), after: time)
     }
@@ -63,7 +63,7 @@ extension SystemWorld {
         guard door.isUp, let target, let role = target.role else { return give(.called(.failed), to: host) }
         host.dialled.bytes += Self.handshakeBytes
         give(.traffic(sent: host.dialled.bytes, received: host.dialled.bytes), to: host)
-        let claim = Standstill.claim(
+        let claim = StallRule.claim(
             role.standing, standstill: (agenda.now - target.turnedAt) / 1_000,
             voters: role.replica.committedMembership.voters.count)
         let leader = centres.first { $0.id == claim.leader }

@@ -166,7 +166,7 @@ extension SystemWorld {
             try tendBodies()
             try mendCopies()
         }
-        try tendBundles()
+        try maintainBundles()
         if !isMixed { try tendSticks() }
         try tendClocks()
         unblockSome()

@@ -8,8 +8,8 @@ import Wire
 
 /// Copies of the store for followers that need more than the log holds, in seeds from `withAllEvents` on.
 ///
-/// `CopyOffers` and `CopyInHand` decide, as in a real node. This extension replaces the files and connections of
-/// `CopySender` and `CopyReceiver`.
+/// `SnapshotOffers` and `HeldSnapshot` decide, as in a real node. This extension replaces the files and connections of
+/// `SnapshotSender` and `SnapshotReceiver`.
 extension SystemWorld {
     /// Start of the virtual clock. Only the time since this instant matters.
     static let origin = ContinuousClock.now
@@ -37,8 +37,8 @@ extension SystemWorld {
         host.offers.needed(by: peer)
     }
 
-    /// Executes due duties, as `StoreRepair.tendCopies` does a few times a second.
-    func tendCopies(_ host: CentreHost) {
+    /// Executes due duties, as `StoreRepair.maintainSnapshots` does a few times a second.
+    func maintainSnapshots(_ host: CentreHost) {
         guard hasAllEvents, let role = host.role else { return }
         guard role.isLeader else {
             if host.offers.isOld(now: instant) {
@@ -47,7 +47,7 @@ extension SystemWorld {
             }
             return
         }
-        // As `CopySender.removeOutdated` does.
+        // As `SnapshotSender.removeOutdated` does.
         if let copy = host.offers.copy, role.replica.snapshotHead(at: copy.head.mark.index) != copy.head,
             host.offers.outdated(copy)
         {
@@ -58,7 +58,7 @@ extension SystemWorld {
         carryOut(duties, host)
     }
 
-    private func carryOut(_ duties: [CopyOffers.Duty], _ host: CentreHost) {
+    private func carryOut(_ duties: [SnapshotOffers.Duty], _ host: CentreHost) {
         for duty in duties {
             switch duty {
             case .offer(let copy, let peer): post(.copyOffered(copy), from: host, to: peer)
@@ -100,7 +100,7 @@ extension SystemWorld {
             return copyFails(host, "the log no longer reaches back to the copy")
         }
         let bytes = try Data(contentsOf: URL(fileURLWithPath: disk.file(CentreHost.file)))
-        let copy = StoreCopy(head: head, bytes: UInt64(bytes.count), digest: Digest.of(Array(bytes)))
+        let copy = StoreSnapshot(head: head, bytes: UInt64(bytes.count), digest: Digest.of(Array(bytes)))
         carryOut(host.offers.made(copy, now: instant), host)
     }
 
@@ -162,7 +162,7 @@ extension SystemWorld {
 
     // MARK: The follower's side
 
-    private func isOffered(_ copy: StoreCopy, by peer: ReplicaID, to host: CentreHost) throws {
+    private func isOffered(_ copy: StoreSnapshot, by peer: ReplicaID, to host: CentreHost) throws {
         switch host.inHand.answer(to: copy, of: peer, now: instant) {
         case .staged: post(.copyStaged(digest: copy.digest), from: host, to: peer)
         case .another(let held): post(.copyOffered(held), from: host, to: peer)
@@ -184,7 +184,7 @@ extension SystemWorld {
             offset == UInt64(host.incoming.count), !bytes.isEmpty
         else { return }
         host.incoming += bytes
-        host.inHand.partCame(now: instant)
+        host.inHand.partReceived(now: instant)
         let held = UInt64(host.incoming.count)
         guard held == wanted.copy.bytes else {
             return post(.copyWanted(digest: digest, offset: held), from: host, to: peer)

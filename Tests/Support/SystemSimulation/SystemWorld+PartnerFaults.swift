@@ -108,7 +108,7 @@ extension SystemWorld {
 
 extension TerritoryState {
     /// Returns the progress of the copy of another node's log.
-    func copy(of author: AuthorNumber) -> FormerProgress? {
+    func copy(of author: AuthorNumber) -> LogCopyProgress? {
         formers.first { $0.author == author && $0.kind != .continued }
     }
 }

@@ -89,9 +89,9 @@ extension SystemWorld {
             let time = isCut(host.site) ? Self.connectLimit : 6 * chance.next(in: Self.localDelay)
             agenda.add(.partner(.dialEnds(host, run: host.run)), after: time)
         case .send(let session, let message):
-            if let line = partnerLines[session] { send(.received(session, message), on: line, from: host) }
+            if let line = partnerConnections[session] { send(.received(session, message), on: line, from: host) }
         case .close(let session, let reason):
-            guard let line = partnerLines.removeValue(forKey: session) else { return }
+            guard let line = partnerConnections.removeValue(forKey: session) else { return }
             say("\(host.label) closes the connection to its partner: \(reason)")
             send(.down(session), on: line, from: host)
         case .read(let session, let index, let maximumBytes):
@@ -111,7 +111,7 @@ extension SystemWorld {
         let hosts = [host, chance.pick(running)]
         let line = PartnerLine(Session(nextSession), hosts, showsEnd: chance.next(below: 2) == 0)
         nextSession += 1
-        partnerLines[line.session] = line
+        partnerConnections[line.session] = line
         let isOlder = hosts.contains(where: \.hasOlderProgram)
         if isOlder { count(.olderProgram) }
         for one in hosts {
@@ -135,11 +135,11 @@ extension SystemWorld {
 
     /// Closes the connections of a node whose other process has ended, if the node can notice that.
     private func noticeEnds(at host: TerritoryHost) {
-        for line in partnerLines.values.sorted(by: { $0.session.number < $1.session.number }) {
+        for line in partnerConnections.values.sorted(by: { $0.session.number < $1.session.number }) {
             guard let end = line.end(of: host), !line.isRunning(1 - end), line.showsEnd, !isCut(host.site) else {
                 continue
             }
-            partnerLines[line.session] = nil
+            partnerConnections[line.session] = nil
             let wait = line.arrival[end] - min(line.arrival[end], now)
             agenda.add(.partner(.give(host, run: host.run, .down(line.session))), after: Int(wait) + 1)
         }

@@ -10,7 +10,7 @@ import Wire
 
 /// Blocks, holds and destroys personal data, in seeds from `withPersonalActs` on.
 ///
-/// The officers do what `MatterActs` does for a command. The nodes delete keys as `tendErasures` does.
+/// The officers do what `RestrictionOrders` does for a command. The nodes delete keys as `runErasures` does.
 extension SystemWorld {
     /// The first seed with acts about personal data. Earlier seeds keep the events that they had.
     package static let withPersonalActs: UInt64 = 4_000_000_000
@@ -108,7 +108,7 @@ extension SystemWorld {
         return try host.lacksKeys(before: index)
     }
 
-    /// Deletes keys at a node of the centre, and cuts its log behind the acts, as `KeyErasure.tendErasures` does.
+    /// Deletes keys at a node of the centre, and cuts its log behind the acts, as `KeyErasure.runErasures` does.
     func erase(_ host: CentreHost) throws {
         agenda.add(.eraseCentre(host, run: host.run), after: 500_000)
         guard agenda.now >= max(host.pausedUntil, host.fullUntil) else { return }
@@ -125,7 +125,7 @@ extension SystemWorld {
             other.role.map { $0.applied == 0 || $0.applied >= erased.index } ?? false
         }
         // No copy counts as in use, because that can take longer than the whole run.
-        if host.erasureCut.isDue(through: erased.index, isCopyInUse: false, isApplied: isApplied, now: instant) {
+        if host.erasureCut.isDue(through: erased.index, isSnapshotInUse: false, isApplied: isApplied, now: instant) {
             give(.cutLog(through: erased.index), to: host)
         }
     }

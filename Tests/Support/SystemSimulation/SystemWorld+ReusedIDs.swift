@@ -46,7 +46,7 @@ extension SystemWorld {
             let entries = try host.read(retry.record)?.entries,
             var act = amendment(
                 .correct, retry.changes, of: entries, sender: host.name, target: retry.record, host.sealer,
-                names: LastingNames(entries), retried: retry.number)
+                names: StableEntryNames(entries), retried: retry.number)
         else { return }
         act.meant.seen = try digests(of: entries, at: host)
         give(.submit(oracle.submitsAgain(act.draft, meaning: act.meant), [act.draft]), to: host)

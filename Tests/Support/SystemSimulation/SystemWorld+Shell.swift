@@ -108,7 +108,7 @@ extension SystemWorld {
         agenda.add(.copyEnds(host, run: host.run, to: peer, tries: 0), after: 1_000_000)
     }
 
-    /// Holds the log until the follower has caught up. Repeats the head of the copy, as `CopySender` does, for a
+    /// Holds the log until the follower has caught up. Repeats the head of the copy, as `SnapshotSender` does, for a
     /// follower that has restarted with the copy. A follower that does not catch up gets another copy.
     func copyEnds(_ host: CentreHost, to peer: ReplicaID, _ tries: Int) {
         guard let copy = host.copies[peer], copy.hasArrived else { return }
@@ -136,7 +136,7 @@ extension SystemWorld {
         case .call(let call): begin(call, from: host)
         case .probeSpace: give(.space(agenda.now >= host.fullUntil), to: host)
         case .drawSeed: drawSeed(host)
-        case .moveAside: try host.moveAside()
+        case .moveQuarantined: try host.moveQuarantined()
         case .answered: break
         }
     }
@@ -164,7 +164,7 @@ extension SystemWorld {
             try host.took(ticket, outcome)
         case .startDecided: host.erasure.isSettled = true
         case .partner(let effect): release(effect, host)
-        case .readTold: break
+        case .readReceivedNumbers: break
         }
     }
 

@@ -18,7 +18,7 @@ extension SystemWorld {
     struct StickRequests {
         let from: TerritoryHost
         let author: AuthorNumber
-        let asked: CarriedRequests
+        let asked: ParsedBundleRequests
     }
 
     enum StickEvent {
@@ -58,7 +58,7 @@ extension SystemWorld {
             if requests.sendsEntries { try export(host) }
             let messages = requests.messages(
                 seed: requests.cause == nil ? nil : seatSeed(of: host), wallMilliseconds: Papers.noon)
-            let sent = StickRequests(from: host, author: host.seat.author, asked: CarriedRequests(messages))
+            let sent = StickRequests(from: host, author: host.seat.author, asked: ParsedBundleRequests(messages))
             carry(.stick(.requests(sent)))
         }
     }
@@ -75,7 +75,7 @@ extension SystemWorld {
             message = .former(wanted)
         case .welcome(let welcome):
             let own = try store.digest(at: min(welcome.frontier.index, state.last))?.digest
-            let comparison = CarriedFrontier(welcome.frontier, last: state.last, own: own)
+            let comparison = FrontierComparison(welcome.frontier, last: state.last, own: own)
             if let refusal = comparison.refusal(at: welcome.frontier.index, last: state.last) {
                 message = .refused(refusal)
             }
@@ -98,7 +98,7 @@ extension SystemWorld {
         let session = Session(sticks?.nextSession ?? 0)
         sticks?.seatings[session] = (centre, requests)
         let peer = CentrePeer(name: seat.name, territory: seat.territory)
-        give(.linkUp(session, peer, pass: [UInt8](repeating: 0, count: UplinkLimits.passBytes)), to: centre)
+        give(.linkUp(session, peer, pass: [UInt8](repeating: 0, count: UplinkLimits.sessionTokenBytes)), to: centre)
         give(.received(session, .reseat(reseat)), to: centre)
     }
 

@@ -22,7 +22,9 @@ extension SystemWorld {
         let before = host.role
         guard let turn = host.role?.step(inputs, moment: moment(host.skew)) else { return }
         trace.note(host.id, agenda.now, inputs.count, turn)
-        if let install = turn.persist.last(where: { $0.install != nil }) { return try leaveForCopy(host, install) }
+        if let install = turn.persist.last(where: { $0.install != nil }) {
+            return try stopToInstallSnapshot(host, install)
+        }
         if try ends(host, .beforeDeeds) { return }
         for effect in turn.immediateEffects { try perform(effect, host) }
         if try ends(host, .beforeCommit) { return }
@@ -82,7 +84,7 @@ extension SystemWorld {
         }
     }
 
-    private func leaveForCopy(_ host: CentreHost, _ write: LogWrite) throws {
+    private func stopToInstallSnapshot(_ host: CentreHost, _ write: LogWrite) throws {
         say("centre-\(host.id) takes a copy of the leader's store")
         try host.install(write)
         try host.close()
@@ -116,7 +118,7 @@ extension SystemWorld {
             default: break
             }
             let now = moment(host.skew)
-            if host.role?.takeWithoutSpace(input, at: now) == true { host.deferred.append(input) }
+            if host.role?.handleWhileDiskFull(input, at: now) == true { host.deferred.append(input) }
         }
         guard agenda.now >= host.fullUntil else { return schedule(host) }
         host.isWaitingForSpace = false
@@ -229,7 +231,7 @@ extension SystemWorld {
         host.deferred = [.space(false)]
         host.deferred += inputs.filter { input in
             switch input {
-            case .received, .partialMessage, .capped, .logRead, .digestRead, .toldRead: false
+            case .received, .partialMessage, .capped, .logRead, .digestRead, .receivedNumbersRead: false
             default: true
             }
         }

@@ -131,7 +131,7 @@ package final class SystemWorld {
     var centres: [CentreHost] = []
     var territories: [TerritoryHost] = []
     var lines: [Session: Line] = [:]
-    var partnerLines: [Session: PartnerLine] = [:]
+    var partnerConnections: [Session: PartnerLine] = [:]
     /// Time until which the messages of a site do not reach its partner.
     var mutedUntil: [Site: UInt64] = [:]
     /// Last entries of the batches that a node has sent for its partner.
@@ -312,7 +312,7 @@ package final class SystemWorld {
         case .tickCentre(let host, let run):
             guard host.run == run, host.isUp else { return }
             give(.tick, to: host)
-            tendCopies(host)
+            maintainSnapshots(host)
             agenda.add(item, after: mix.centreTick)
             try tendApplier(of: host)
         case .tickTerritory(let host, let run):

@@ -28,7 +28,7 @@ final class TerritoryHost {
     private(set) var keys: NodeKeys?
     /// The law as the centre's decisions have changed it.
     private(set) var law = PersonalActs.law()
-    private var moving: Moving?
+    private var moving: QuarantineMover?
     /// Level of the centre's group, as the greetings of its nodes told it.
     let levelInForce = LevelInForce(.oldest)
     var role: Territory?
@@ -197,7 +197,7 @@ final class TerritoryHost {
             ).complete()
         }
         isInPlace = try renewPlace(store)
-        moving = Moving(
+        moving = QuarantineMover(
             store: store, blind: SimulatedKeys.blind, catalogue: { Papers.catalogue },
             level: { [levelInForce] in levelInForce.current }
         ) { entry, at, salt in
@@ -282,7 +282,7 @@ final class TerritoryHost {
         let documents = try index.known(role.reads(for: inputs))
         return TerritoryRows(
             documents: documents, local: local ?? [],
-            setAside: role.mayKnowSetAside ? try store.aside.displaced(among: documents) : [],
+            setAside: role.mayIndexQuarantined ? try store.aside.displaced(among: documents) : [],
             digests: try store.digests(of: role.copyReads(for: inputs)))
     }
 
@@ -362,7 +362,7 @@ final class TerritoryHost {
     }
 
     /// Reads the next entries aside and seals them for their new places after the end of the log.
-    func moveAside() throws {
+    func moveQuarantined() throws {
         guard let role, let moved = try moving?.next(after: role.state.last) else { return }
         deferred.insert(moved, at: 0)
     }

@@ -23,7 +23,7 @@ extension CentreApply {
             anchor = entry.at.packed
             receipt = try open(try renamed(document, of: entry), of: entry, author: author, as: place.id)
             if place.waits != .forOpening {
-                try PersonalWork(apply: self).closeReturned(document.entry.record, anchor: anchor)
+                try PersonalDataErasure(apply: self).closeReturned(document.entry.record, anchor: anchor)
             }
             if document.alone == nil || document.opened.count < document.entry.blocks.count { try unread.note(anchor) }
         }
@@ -91,7 +91,7 @@ extension CentreApply {
             destroyedBeside = [:]
             findings += try settle(
                 record, anchor: entry.at.packed, at: entry.at, number: serial, territory: author.territory)
-            if opens { try RestrictionWork(apply: self).note(record, anchor: entry.at.packed, id: id) }
+            if opens { try RestrictionPropagation(apply: self).note(record, anchor: entry.at.packed, id: id) }
         }
         return DocumentReceipt(confirmed: serial, findings: findings)
     }
@@ -111,7 +111,7 @@ extension CentreApply {
         let opens = document.entry.act.opens
         let isFirstOpening = opens && !record.documents.contains { $0.entry.act.opens }
         let isTextClosed = record.closure?.closes(0, in: entry.at, opens: true) ?? false
-        if isFirstOpening, isTextClosed { try KeptContent(apply: self).keep(document.content, anchor) }
+        if isFirstOpening, isTextClosed { try DestroyedContentTokens(apply: self).keep(document.content, anchor) }
         var findings: [Law.Finding] = []
         let serial: Serial
         if let joined {
@@ -139,9 +139,9 @@ extension CentreApply {
         if isFirstOpening { try addHanded(document, accepted: acceptedDay(entry), anchor: anchor) }
         var added = CentreDocument(entry, document, confirmed: serial)
         added.numbered = try reading.cards(numberedIn: document.entry)
-        try PersonalWork(apply: self).closeRewritten(in: added, of: &record)
+        try PersonalDataErasure(apply: self).closeRewritten(in: added, of: &record)
         added = added.closed(by: record.closure)
-        try PersonalWork(apply: self).closeLate(added)
+        try PersonalDataErasure(apply: self).closeLate(added)
         let isUnread = try unread.note(record.documents + [added], of: anchor)
         try sharing.sendToHolders(added, opens: opens, author: author, to: record)
         var counted = (day: record.day, territory: record.territory)
@@ -161,7 +161,7 @@ extension CentreApply {
         if law.nation.detectsAllConflicts { return [] }
         let isSame =
             try isTextClosed
-            ? KeptContent(apply: self).isSame(document.content, anchor) : first.content == document.content
+            ? DestroyedContentTokens(apply: self).isSame(document.content, anchor) : first.content == document.content
         guard !isSame else { return [] }
         let finding = Law.Finding(code: "V004", severity: .error, path: "doc_id")
         return [try keep(finding, of: document, anchor: anchor, at: at)]
@@ -187,7 +187,7 @@ extension CentreApply {
         if added.entry.act == .cancel { try placing.withdrawFindings(naming: anchor) }
         guard let changed else { return [] }
         let previous = preparer.describe(record, stepValues: stepValues)
-        let blocks = RestrictionWork(apply: self)
+        let blocks = RestrictionPropagation(apply: self)
         let persons = try blocks.persons(on: anchor, before: added.entry)
         destroyedBeside = [:]
         let findings = try settle(

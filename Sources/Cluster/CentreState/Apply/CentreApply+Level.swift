@@ -21,7 +21,7 @@ extension CentreApply {
         let (isFromBelowFour, isFromBelowFive, before) = (raised < .fourth, raised < .fifth, law.nation)
         if raised < .sixth, level >= .sixth { try AuditIndex(apply: self).begin() }
         if raised < .sixth, level >= .sixth { try RecordTermIndex(apply: self).begin() }
-        if raised < .sixth, level >= .sixth { try AccountPlaces(apply: self).begin() }
+        if raised < .sixth, level >= .sixth { try AccountTerritoryIndex(apply: self).begin() }
         if raised < .seventh, level >= .seventh { try judge.beginValidatingCorrected() }
         try FactTable.rename(law.tables, for: level, in: connection)
         self.raise(to: level)

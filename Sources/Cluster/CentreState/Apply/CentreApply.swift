@@ -13,8 +13,8 @@ import Wire
 /// Applies committed proposals within one transaction, and ends with it.
 ///
 /// New entries of the index stay in `indexing` until the commit. Lookups include them, so every decision rests on all
-/// entries before it. Rules are pure functions of the law. Each `CentreDuty` loads rows, calls a rule and stores its
-/// result.
+/// entries before it. Rules are pure functions of the law. Each `ApplyComponent` loads rows, calls a rule and stores
+/// its result.
 final class CentreApply {
     let store: CentreStore
     let connection: Connection
@@ -41,7 +41,7 @@ final class CentreApply {
     /// Cards about the persons of the present card; nil while an entry can change them.
     var linkedCards: LinkedCards?
     /// Rows that the columns of facts must read again.
-    var factNotes = FactNotes()
+    var factNotes = DirtyFactRows()
     var indexing: CentreIndexing
     var downlinks: Downlinks
     /// Closed bodies.
@@ -56,9 +56,9 @@ final class CentreApply {
     var destroyedBeside: [SubjectNumber: Set<UInt32>] = [:]
     /// Records that this transaction has inserted, less those that it has deleted.
     var recordChange: Int64 = 0
-    var judging = Judging()
-    var likeness = Liking()
-    var tree: TreeRows
+    var judging = PendingRuleChecks()
+    var likeness = LikenessChanges()
+    var tree: MerkleTreeRows
     /// Leader's clock in the proposal that is applied.
     var leaderMilliseconds: UInt64 = 0
     /// Time of the centre: the greatest leader's clock so far, because the clock of a new leader may be behind. A
@@ -82,7 +82,7 @@ final class CentreApply {
         self.connection = connection
         statements = CentreStatements(connection)
         counters = CentreCounters(connection: connection)
-        tree = try TreeRows(statements)
+        tree = try MerkleTreeRows(statements)
         authors = try CentreAuthor.all(connection)
         retired = Set(try CentreStore.bodies(connection).filter { $0.closedBy != nil }.map(\.code))
         // This preparer only gets entries of the centre. Entries of territories arrive prepared.
@@ -126,7 +126,7 @@ final class CentreApply {
     }
 
     /// Puts other rules about persons in force for the entries after this one.
-    func change(persons: PersonRules) {
+    func change(persons: PersonLinkingState) {
         law.persons = persons
         counters.set(CentreCounters.persons, persons.rawValue)
         factNotes.noteEverything()
@@ -163,10 +163,10 @@ final class CentreApply {
                 }
                 try downlinkPacking.packNext()
             }
-            if isByOtherRules || raised >= .fourth && StateWalk.isDue(at: application.mark.index) {
+            if isByOtherRules || raised >= .fourth && RollingStateDigest.isDue(at: application.mark.index) {
                 try finish(application.mark.index)
                 sums.append(
-                    try StateWalk(connection: connection)
+                    try RollingStateDigest(connection: connection)
                         .step(at: application.mark.index, leaderMilliseconds: latestMilliseconds))
             }
         }
@@ -181,14 +181,14 @@ final class CentreApply {
         }
         var applied = CentreApplied(
             entries: entries, seats: seats, counters: try counters.ownSeries(), stamp: stamp,
-            nextDue: try Judging.nextDue(connection))
+            nextDue: try PendingRuleChecks.nextDue(connection))
         applied.level = raised
         return applied
     }
 
     /// True if an earlier release stores other rows for this entry. Voters that it left at different entries then
-    /// differ, for example in the numbers of persons. An extra step of the `StateWalk` shows this at once: voters have
-    /// equal sums only if they have made the same steps.
+    /// differ, for example in the numbers of persons. An extra step of the `RollingStateDigest` shows this at once:
+    /// voters have equal sums only if they have made the same steps.
     private func isByOtherRules(_ application: CentreStore.Application) -> Bool {
         guard case .proposal(_, let batch) = application else { return false }
         if case .batch = batch.content, raised < .fourth { return true }
@@ -290,14 +290,14 @@ final class CentreApply {
                 let receipt = try take(document, of: entry, author: author)
                 receipts.add(receipt)
             case .access(let access):
-                try JournalRows(apply: self).insert(access, at: entry)
+                try AuditLogRows(apply: self).insert(access, at: entry)
                 if access.action == PersonalAct.erasedAction {
                     try fingerprints.deleteIfDelivered(UInt32(clamping: access.position))
                 }
                 receipts.addNothing()
             case .control(let control):
                 try take(control, at: entry.at)
-                try JournalRows(apply: self).insert(control, at: entry)
+                try AuditLogRows(apply: self).insert(control, at: entry)
                 receipts.addNothing()
             }
         }
@@ -358,10 +358,10 @@ final class CentreApply {
             counters.set(CentreCounters.own(document.entry.kind, number.year), Int64(number.serial))
             return .document(at: entry.at, provisional: number, confirmed: receipt.confirmed)
         case .access(let access):
-            try JournalRows(apply: self).insert(access, at: entry)
+            try AuditLogRows(apply: self).insert(access, at: entry)
             return try SubjectActs(apply: self).take(access, at: entry.at, index: index)
         case .control(let control):
-            try JournalRows(apply: self).insert(control, at: entry)
+            try AuditLogRows(apply: self).insert(control, at: entry)
             let outcome = try takeOwn(control, at: entry.at, index: index)
             switch control {
             case .seated, .reseated, .territory: try fingerprints.scheduleAll()

@@ -10,7 +10,7 @@ struct CentreIndexing {
     private(set) var documents: [NodeIndex.Document] = []
     /// Terms that the transaction has added. A card has some forty, and most of them are never looked up.
     private var staged = StagedRows(.terms)
-    /// Terms that the index must delete after the commit (`FingerprintWork`).
+    /// Terms that the index must delete after the commit (`FingerprintErasure`).
     var deleted: [NodeIndex.Term] = []
     var upTo: [AuthorNumber: EntryIndex] = [:]
     /// True if the index must write its rows in memory after the commit (`DerivedSteps`).

@@ -210,8 +210,8 @@ package struct CentrePreparer: Sendable {
         return record
     }
 
-    private func asking(about record: DescribedRecord, _ lookup: KindLookup) -> Asking {
-        var asking = Asking()
+    private func asking(about record: DescribedRecord, _ lookup: KindLookup) -> PreparedLookups {
+        var asking = PreparedLookups()
         for place in lookup.numberFacts {
             guard case .text(let number) = record.facts[place] else { continue }
             asking.numbers.append((number, blind.numberToken(number)))

@@ -29,7 +29,7 @@ extension CentreStore {
         } catch .cannotApply(_, _, let reason) {
             return reason
         } catch .outdated {
-            // `OwnActs` refuses an entry that the voters cannot decode, and names the field.
+            // `OwnActBatcher` refuses an entry that the voters cannot decode, and names the field.
             return nil
         }
         return nil

@@ -6,7 +6,7 @@ import Wire
 ///
 /// A span of 64 items becomes one row when the next span is complete, because a territory has usually stored them then.
 /// A new seat and a restored node read the downlink again, and still get each item as it was.
-struct DownlinkPacking: CentreDuty {
+struct DownlinkPacking: ApplyComponent {
     let apply: CentreApply
 
     /// Number of items that become one row. Spans are numbered from 1.

@@ -7,7 +7,7 @@ import Vault
 import Wire
 
 /// Applies entries that a territory moved from a former log to its new one.
-struct MovedEntries: CentreDuty {
+struct MovedEntries: ApplyComponent {
     let apply: CentreApply
 
     /// Stores the origin of an entry. Returns true if an entry with this origin was applied before.

@@ -12,7 +12,7 @@ import Wire
 /// its entry until the territory sends the entry again, or moves it to another log and sends it from there. New numbers
 /// begin above all that can be lost, so they need no report. A recovery below level 5 skips none: it waits for all
 /// reports, and assigns the numbers that no territory reports again, lowest first.
-struct NumberLedger: CentreDuty {
+struct NumberLedger: ApplyComponent {
     let apply: CentreApply
 
     // MARK: New numbers

@@ -182,7 +182,7 @@ struct DescribedRecord: Sendable {
     /// Tokens of the keys under which findings about other records wait for this one.
     var heard: [Token] = []
     /// Lookups and tokens for applying a new card. Empty for a record from the store.
-    var asking = Asking()
+    var asking = PreparedLookups()
     /// Values for the fact table, in the order of `kind.factColumns`.
     var facts: [FactValue] = []
     /// Greatest stamp of the record's entries.
@@ -199,7 +199,7 @@ struct DescribedRecord: Sendable {
 
 /// Search tokens and ids that the centre looks up when it applies a new card. They are prepared ahead, because a token
 /// is expensive to compute, and one lookup for a whole batch costs little more than one for a single record.
-struct Asking: Sendable {
+struct PreparedLookups: Sendable {
     /// Search terms of other records that rules about the card, or rules about others, compare with it.
     var terms: [(term: SearchTerm, token: Token)] = []
     var records: [RecordID] = []
@@ -228,7 +228,7 @@ package struct CentreDocument: Sendable {
     /// The confirmed number of this document.
     package var confirmed: Serial
     /// Destroyed parts of the record; nil if there are none.
-    var closure: RecordClosure?
+    var closure: DestroyedRecordParts?
     /// Cards whose numbers the document states, by number.
     var numbered: [String: NumberedCard] = [:]
 

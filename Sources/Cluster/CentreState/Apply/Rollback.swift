@@ -26,7 +26,7 @@ package struct Rollback: Sendable {
 }
 
 /// Records a rollback, and passes its position to the recovery.
-struct RollbackRows: CentreDuty {
+struct RollbackRows: ApplyComponent {
     let apply: CentreApply
 
     /// Name of the counter with the first index at which the centre's own log can differ from the lost one. The value

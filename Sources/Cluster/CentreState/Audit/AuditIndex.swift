@@ -7,7 +7,7 @@ import Wire
 
 /// Writes the index of the audit log, which exists from level 6 on. Its rows are replicated state, so a change of the
 /// terms needs a new level and a new backfill.
-struct AuditIndex: CentreDuty {
+struct AuditIndex: ApplyComponent {
     let apply: CentreApply
 
     /// Counter with the address up to which entries are indexed: 0 without an index, `Int64.max` after the backfill.
@@ -90,7 +90,7 @@ struct AuditIndex: CentreDuty {
 
     /// - Parameter body: nil if the entry cannot be decoded.
     private func index(_ line: Line, _ body: Entry.Body?) throws {
-        let name = JournalName(line.officer)
+        let name = AuditedOfficer(line.officer)
         let place = apply.authors[line.at.author]?.territory ?? ""
         var terms: [AuditTerm] = [.officer(name.officer), .action(line.action), .territory(place)]
         if let territory = name.territory { terms.append(.territory(territory)) }
@@ -103,7 +103,7 @@ struct AuditIndex: CentreDuty {
         case nil: terms += [.order, .unindexedNotes, .unindexedSearch]
         }
         try insert(terms, line)
-        guard LookCounts.actions.contains(line.action) else { return }
+        guard AuditedReadCounts.actions.contains(line.action) else { return }
         let person = name.person(in: place)
         let day = Day(milliseconds: Stamp(bits: UInt64(bitPattern: line.stamp)).milliseconds)
         let count = try connection.statement(
@@ -116,7 +116,8 @@ struct AuditIndex: CentreDuty {
 
     private func indexBlocks(of access: AccessEntry, _ line: Line) throws {
         let at = line.at
-        let namesRecords = at.author != .centre && LookCounts.recordActions.contains(where: access.action.hasPrefix)
+        let namesRecords =
+            at.author != .centre && AuditedReadCounts.recordActions.contains(where: access.action.hasPrefix)
         let salt = try apply.reading.salt(of: at)
         var (notes, search) = (access, access)
         (notes.terms, search.block) = (nil, nil)
@@ -132,7 +133,7 @@ struct AuditIndex: CentreDuty {
         {
             // Territories normally write record numbers into the first block.
             let texts = namesRecords ? nil : store.opening.open(search, at: at, salt: salt)?.texts
-            let terms = texts?.flatMap { SoughtPersons.indexTerms(ofSearch: $0, store.blind) }
+            let terms = texts?.flatMap { AuditedPersonMatcher.indexTerms(ofSearch: $0, store.blind) }
             byLeaf[block.leaf, default: []] += Self.bounded(terms) ?? [.unindexedSearch]
         }
         for (leaf, terms) in byLeaf.sorted(by: { $0.key < $1.key }) where !terms.isEmpty {
@@ -149,7 +150,9 @@ struct AuditIndex: CentreDuty {
             terms += found.map(AuditTerm.reason)
         }
         guard namesRecords else { return terms }
-        let numbers = notes.filter { $0.field == LookCounts.termsField }.texts.flatMap { $0.split(separator: " ") }
+        let numbers = notes.filter { $0.field == AuditedReadCounts.termsField }.texts.flatMap {
+            $0.split(separator: " ")
+        }
         return terms + numbers.map { .record(String($0)) }
     }
 

@@ -23,7 +23,7 @@ struct CentreIndexRebuild {
         let authors: [AuthorNumber: CentreAuthor]
         let subjects: EntryIndex
         let derived: EntryIndex
-        let rules: PersonRules
+        let rules: PersonLinkingState
         /// Records of the steps of derivations that the index lacks; nil if they are not known.
         let steps: [[Int64]]?
 
@@ -91,7 +91,7 @@ struct CentreIndexRebuild {
                 authors: try CentreAuthor.all(connection),
                 subjects: EntryIndex(try counters.value(CentreCounters.subject)),
                 derived: EntryIndex(try counters.value(CentreCounters.derived)),
-                rules: try PersonRules(readingFrom: connection),
+                rules: try PersonLinkingState(readingFrom: connection),
                 steps: try DerivedSteps(connection: connection).anchors(after: store.index.indexedUpTo(.derived)))
         }
     }
@@ -115,7 +115,7 @@ struct CentreIndexRebuild {
 
     /// Returns the last subject that the index has. While these are derived, this is unknown, because
     /// subjects keep their numbers from before.
-    private func indexedSubjects(by rules: PersonRules) -> EntryIndex {
+    private func indexedSubjects(by rules: PersonLinkingState) -> EntryIndex {
         rules == .deriving ? 0 : store.index.indexedUpTo(.subjects)
     }
 
@@ -221,7 +221,7 @@ struct CentreIndexRebuild {
     }
 
     /// Indexes the subjects that the index lacks.
-    private func indexSubjects(by rules: PersonRules, _ report: inout IndexingReport) throws(StorageError) {
+    private func indexSubjects(by rules: PersonLinkingState, _ report: inout IndexingReport) throws(StorageError) {
         guard rules != .former else { return }
         let table = (rules == .deriving ? TableSet.next : .present).name("subject")
         var last = Int64(indexedSubjects(by: rules))

@@ -40,7 +40,9 @@ final class AccountsCheck {
 
     /// Returns true if accounts wait to be derived again, as after a raise of the level.
     func isDeriving() throws -> Bool {
-        if try !PersonRules.areInForce(connection) || InPlaceDerivation.percent(connection) != nil { return true }
+        if try !PersonLinkingState.areInForce(connection) || InPlaceDerivation.percent(connection) != nil {
+            return true
+        }
         let overdue = "SELECT 1 FROM due WHERE day < ? AND code = ? LIMIT 1"
         if try connection.holds(overdue, Int64(today.number), AccountWork.pendingCode) { return true }
         return try connection.holds(

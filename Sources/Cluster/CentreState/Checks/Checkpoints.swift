@@ -26,15 +26,16 @@ struct Checkpoint: Equatable {
 
     /// Reads the present state. Returns nil before the tree begins.
     init?(_ connection: Connection) throws {
-        size = try CentreTree.size(connection)
+        size = try CentreMerkleTree.size(connection)
         guard size > 0 else { return nil }
         stamp = try Self.ownStamp(upTo: (1 << 40) - 1, connection)
-        root = Array(try CentreTree.root(of: size, connection).bytes.prefix(Self.rootBytes))
+        root = Array(try CentreMerkleTree.root(of: size, connection).bytes.prefix(Self.rootBytes))
     }
 
     /// Returns true if the store has all entries of this state.
     func isContained(in connection: Connection) throws -> Bool {
-        try size <= CentreTree.size(connection) && CentreTree.root(of: size, connection).bytes.starts(with: root)
+        try size <= CentreMerkleTree.size(connection)
+            && CentreMerkleTree.root(of: size, connection).bytes.starts(with: root)
     }
 
     /// Returns the timestamp of the centre's last own entry up to an index.

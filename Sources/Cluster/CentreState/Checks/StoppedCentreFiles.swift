@@ -53,7 +53,8 @@ package struct StoppedCentreFiles {
         let hasSegments = try !RaftSegment.numbers(in: log).isEmpty
         let isReadOnly = isReadOnly && hasSegments
         let file = try DatabaseFile(
-            path: path, schema: CentreSchema.schema, owner: owner, promise: .durable, pageSize: CentreSchema.pageBytes,
+            path: path, schema: CentreSchema.schema, owner: owner, durability: .durable,
+            pageSize: CentreSchema.pageBytes,
             isReadOnly: isReadOnly)
         self.file = file
         let applied = try file.read { try CentreStore.applied($0) }

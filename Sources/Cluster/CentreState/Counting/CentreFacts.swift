@@ -9,7 +9,7 @@ package import Vault
 /// Facts of all cards in pages, for a database outside the centre.
 ///
 /// A page is a fixed range of log addresses, so it changes only with its own cards and their persons. It lacks cards
-/// about persons whose data are blocked or destroyed, also new ones that no act hides yet (`RestrictionWork`).
+/// about persons whose data are blocked or destroyed, also new ones that no act hides yet (`RestrictionPropagation`).
 package struct CentreFacts {
     let store: CentreStore
 
@@ -68,7 +68,7 @@ package struct CentreFacts {
         guard let addresses = Self.addresses(of: page) else { return [:] }
         return try store.file.read { connection in
             let persons = try store.persons(connection)
-            let closed = try ClosedCards(store: store, connection)
+            let closed = try RestrictedCards(store: store, connection)
             var cards: [String: [Card]] = [:]
             for table in tables {
                 let found = try self.cards(in: table, at: addresses, persons, closed)
@@ -83,7 +83,7 @@ package struct CentreFacts {
         guard let first = Self.addresses(of: page)?.lowerBound else { return [:] }
         return try store.file.read { connection in
             let persons = try store.persons(connection)
-            let closed = try ClosedCards(store: store, connection)
+            let closed = try RestrictedCards(store: store, connection)
             let tables = store.tables
             var cards: [String: [Card]] = [:]
             for range in lines {
@@ -107,7 +107,7 @@ package struct CentreFacts {
     }
 
     private func cards(
-        in table: FactTable, at addresses: ClosedRange<Int64>, _ persons: PersonNumbers, _ closed: ClosedCards
+        in table: FactTable, at addresses: ClosedRange<Int64>, _ persons: PersonNumbers, _ closed: RestrictedCards
     ) throws -> [Card] {
         let columns = table.slots.map { "subject_\($0)" } + table.columns.map(\.quotedName)
         let rows = try persons.connection.statement(

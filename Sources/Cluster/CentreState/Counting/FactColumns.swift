@@ -33,7 +33,7 @@ final class FactColumns {
     }
 
     /// Takes the changes up to the snapshot of a connection. Rows are read again only when a count needs their table.
-    func take(_ notes: [FactNotes.Note], _ connection: Connection) throws {
+    func take(_ notes: [DirtyFactRows.Note], _ connection: Connection) throws {
         for note in notes {
             switch note {
             case .row(let anchor, let table): tables[table]?.stale.insert(anchor)
@@ -117,7 +117,7 @@ final class FactColumns {
 ///
 /// `lock` guards its properties, and no reference to a column outlives a count. The compiler can check neither,
 /// so the class is `@unchecked`.
-final class PresentColumns: @unchecked Sendable {
+final class LiveFactColumns: @unchecked Sendable {
     let columns: FactColumns
     private let lock = DispatchSemaphore(value: 1)
     /// Position of the log up to which the columns know of all changes.
@@ -149,7 +149,7 @@ final class PresentColumns: @unchecked Sendable {
         columns.memory.shrink(to: 0)
     }
 
-    private func follow(_ pending: PendingFactNotes, _ connection: Connection) throws {
+    private func follow(_ pending: DirtyFactQueue, _ connection: Connection) throws {
         let applied = try CentreStore.applied(connection)
         let notes = pending.take(after: index, upTo: applied)
         index = applied

@@ -15,7 +15,7 @@ extension CentreStore {
         _ plans: [CountPlan]
     ) throws(StorageError) -> (position: CountPosition, answers: [[CountRow]]) {
         try columns.read(self) { count, connection in
-            guard try PersonRules.areInForce(connection) else { throw StorageError.derivingPersons }
+            guard try PersonLinkingState.areInForce(connection) else { throw StorageError.derivingPersons }
             var answers = try count.answers(plans)
             try duties.answer(plans, count, connection, &answers)
             return (try position(connection), answers)
@@ -30,7 +30,7 @@ extension CentreStore {
         counting counted: [CountPlan], listing listed: [CountPlan] = []
     ) throws(StorageError) -> (position: CountPosition, rows: [[CountRow]], records: [[Int64]]) {
         try columns.read(self) { count, connection in
-            guard try PersonRules.areInForce(connection) else { throw StorageError.derivingPersons }
+            guard try PersonLinkingState.areInForce(connection) else { throw StorageError.derivingPersons }
             return (try position(connection), try count.answers(counted), try count.records(listed))
         }
     }

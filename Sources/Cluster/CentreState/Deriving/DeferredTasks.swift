@@ -16,7 +16,7 @@ enum DeferredWork: String {
     case answers
     /// Note the persons who fell apart, from this number on.
     case divided
-    /// Note whose data earlier acts have closed, after this matter (`RestrictionWork`).
+    /// Note whose data earlier acts have closed, after this matter (`RestrictionPropagation`).
     case acts
     /// Note the late ones among the cards that arrived before the end of `acts`.
     case arrived
@@ -38,13 +38,13 @@ enum DeferredWork: String {
     case names
     /// Pack the downlink of the territory in `path`, from this span on.
     case packing
-    /// Read the record again, because the blocks in `path` did not open (`UnreadWork`).
+    /// Read the record again, because the blocks in `path` did not open (`UnreadableRecordRetry`).
     case unread
-    /// Delete the fingerprints of this destroyed matter (`FingerprintWork`).
+    /// Delete the fingerprints of this destroyed matter (`FingerprintErasure`).
     case fingerprints
     /// Index the next entries of the audit log (`AuditIndex`).
     case audit
-    /// Index the register scopes after the one in `path` (`AccountPlaces`).
+    /// Index the register scopes after the one in `path` (`AccountTerritoryIndex`).
     case places
     /// Index the next records (`RecordTermIndex`).
     case recordTerms = "record terms"
@@ -60,13 +60,13 @@ enum DeferredWork: String {
 }
 
 /// Stores and does deferred work.
-struct DeferredTasks: CentreDuty {
+struct DeferredTasks: ApplyComponent {
     let apply: CentreApply
 
     private var rows: DueRows { DueRows(statements: statements) }
 
     func put(off work: DeferredWork, on anchor: Int64, _ path: String = "") throws {
-        try rows.insert(Judging.Key(anchor: anchor, code: work.rawValue, path: path), on: DeferredWork.day)
+        try rows.insert(PendingRuleChecks.Key(anchor: anchor, code: work.rawValue, path: path), on: DeferredWork.day)
     }
 
     /// Deletes all tasks of a kind, because another one replaces them. Returns their paths.
@@ -96,10 +96,10 @@ struct DeferredTasks: CentreDuty {
     }
 
     /// Does the next tasks. Returns the tests that must be judged now.
-    func run() throws -> [Judging.Key] {
+    func run() throws -> [PendingRuleChecks.Key] {
         // The tasks of an earlier level are replaced or continued after the raise.
         guard apply.raised >= .fourth else { return [] }
-        var tests: Set<Judging.Key> = []
+        var tests: Set<PendingRuleChecks.Key> = []
         for (day, key) in try rows.due(from: DeferredWork.day, to: DeferredWork.day, limit: DeferredWork.taskLimit) {
             // The row is deleted first, because the work can store more tasks of its kind.
             try rows.delete(key, on: day)
@@ -109,8 +109,8 @@ struct DeferredTasks: CentreDuty {
             case .persons: try apply.personDerivation.derive(from: key.anchor)
             case .answers: try apply.personDerivation.takeAnswers(after: key.anchor, key.path)
             case .divided: try apply.personDerivation.noteDivided(after: key.anchor)
-            case .acts: try RestrictionWork(apply: apply).noteFormerActs(after: key.anchor)
-            case .arrived: try RestrictionWork(apply: apply).noteArrived()
+            case .acts: try RestrictionPropagation(apply: apply).noteFormerActs(after: key.anchor)
+            case .arrived: try RestrictionPropagation(apply: apply).noteArrived()
             case .records: try apply.derivation.derive(from: key.anchor, key.path)
             case .findings: tests.formUnion(try apply.derivation.judge(from: key.anchor, key.path))
             case .stale: try apply.inPlaceDerivation.step()
@@ -125,7 +125,7 @@ struct DeferredTasks: CentreDuty {
             case .audit: try AuditIndex(apply: apply).backfill()
             case .recordTerms: try RecordTermIndex(apply: apply).backfill()
             case .corrected: try apply.judge.validateCorrected(from: key.anchor)
-            case .places: try AccountPlaces(apply: apply).backfill(after: key.path)
+            case .places: try AccountTerritoryIndex(apply: apply).backfill(after: key.path)
             case nil: throw StorageError.damaged(file: connection.file, what: "a deferred task \(key.code)")
             }
         }
@@ -135,7 +135,9 @@ struct DeferredTasks: CentreDuty {
 
 extension CentreStore {
     /// True while the tables have the persons of a release below 4, so that national queries are refused.
-    package func isDerivingPersons() throws(StorageError) -> Bool { try file.read { try !PersonRules.areInForce($0) } }
+    package func isDerivingPersons() throws(StorageError) -> Bool {
+        try file.read { try !PersonLinkingState.areInForce($0) }
+    }
 
     /// Returns how far the derivation by new rules is, in percent; nil if there is none. If a raise also changes who is
     /// who, the first half is for the persons.
@@ -161,7 +163,7 @@ extension CentreStore {
                 }
             }
             if next == nil, let percent = try InPlaceDerivation.percent(connection) { return percent }
-            guard single > 0 || next != nil else { return try PersonRules.areInForce(connection) ? nil : 0 }
+            guard single > 0 || next != nil else { return try PersonLinkingState.areInForce(connection) ? nil : 0 }
             let entries = try connection.statement(
                 """
                 SELECT SUM(last), SUM(CASE WHEN number < ?1 THEN last WHEN number = ?1 THEN ?2 ELSE 0 END)
@@ -171,7 +173,7 @@ extension CentreStore {
             defer { entries.reset() }
             guard try entries.next(), entries.integer(0) > 0 else { return 0 }
             let done = UInt64(min(99, max(0, entries.integer(1) - single) * 100 / entries.integer(0)))
-            guard try PersonRules(readingFrom: connection) == .deriving else { return done }
+            guard try PersonLinkingState(readingFrom: connection) == .deriving else { return done }
             return done / 2 + (isOfPersons ? 0 : 50)
         }
     }
@@ -181,19 +183,19 @@ extension CentreStore {
 struct DueRows {
     let statements: CentreStatements
 
-    func insert(_ key: Judging.Key, on day: Day) throws {
+    func insert(_ key: PendingRuleChecks.Key, on day: Day) throws {
         let insert = try statements[.insertDue]
         bind(key, on: day, to: insert)
         try insert.run()
     }
 
-    func delete(_ key: Judging.Key, on day: Day) throws {
+    func delete(_ key: PendingRuleChecks.Key, on day: Day) throws {
         let delete = try statements[.deleteDue]
         bind(key, on: day, to: delete)
         try delete.run()
     }
 
-    private func bind(_ key: Judging.Key, on day: Day, to statement: Statement) {
+    private func bind(_ key: PendingRuleChecks.Key, on day: Day, to statement: Statement) {
         statement.bind(Int64(day.number), key.anchor, key.code, key.path)
     }
 
@@ -204,12 +206,12 @@ struct DueRows {
         try update.run(Int64(day.number), first, first + 1 << 40, code)
     }
 
-    func due(from first: Day, to last: Day, limit: Int) throws -> [(day: Day, key: Judging.Key)] {
+    func due(from first: Day, to last: Day, limit: Int) throws -> [(day: Day, key: PendingRuleChecks.Key)] {
         let select = try statements[.selectDue]
         select.bind(Int64(first.number), Int64(last.number), Int64(limit))
-        var due: [(day: Day, key: Judging.Key)] = []
+        var due: [(day: Day, key: PendingRuleChecks.Key)] = []
         while try select.next() {
-            let key = Judging.Key(anchor: select.integer(1), code: select.text(2), path: select.text(3))
+            let key = PendingRuleChecks.Key(anchor: select.integer(1), code: select.text(2), path: select.text(3))
             due.append((Day(Int32(select.integer(0))), key))
         }
         return due

@@ -12,7 +12,7 @@ import Wire
 /// into both. The entry that ends the derivation replaces the first set, and later ones judge all cards again.
 ///
 /// The work is done with the leader's empty proposals (`DeferredTasks`), so all voters store equal rows.
-struct Derivation: CentreDuty {
+struct Derivation: ApplyComponent {
     let apply: CentreApply
 
     /// Records that one step reads. Many of them delay the registrations behind the proposal.
@@ -40,11 +40,11 @@ struct Derivation: CentreDuty {
             guard try tasks.waits(.records) else { return try begin(Self.ofLevel) }
         } else if statements.sets.contains(.next) {
             _ = try tasks.forget(.records)
-            try NextTables(connection: connection).abandon()
+            try ShadowTables(connection: connection).abandon()
             statements.sets = [.present]
             try tasks.put(off: .replaced, on: 0)
         }
-        if before.level < .fifth, law.persons == .present { try DividedDestruction(apply: apply).join() }
+        if before.level < .fifth, law.persons == .present { try DestroyedSubjectRepair(apply: apply).join() }
         try apply.inPlaceDerivation.begin(since: before)
     }
 
@@ -58,7 +58,7 @@ struct Derivation: CentreDuty {
 
     /// Begins to derive accounts and facts into the next set of tables. The persons of all records are known.
     func beginAccounts(_ path: String) throws {
-        try NextTables(connection: connection).make(
+        try ShadowTables(connection: connection).make(
             for: ["account_event", "account"] + law.tables.values.map(\.name).sorted(),
             keeping: law.persons == .deriving ? PersonDerivation.tables : [])
         statements.sets = try apply.writtenSets()
@@ -110,7 +110,7 @@ struct Derivation: CentreDuty {
     }
 
     private func replaceTables() throws {
-        try NextTables(connection: connection).replacePresent()
+        try ShadowTables(connection: connection).replacePresent()
         try apply.pastRows.restart()
         apply.factNotes.noteEverything()
         try apply.feedChanges.restart()
@@ -125,12 +125,12 @@ struct Derivation: CentreDuty {
 
     /// Deletes some rows of the replaced tables.
     func deleteReplaced() throws {
-        let isMore = try NextTables(connection: connection).deleteReplaced(rows: Self.replacedLimit)
+        let isMore = try ShadowTables(connection: connection).deleteReplaced(rows: Self.replacedLimit)
         if isMore { try tasks.put(off: .replaced, on: 0) }
     }
 
     /// Returns the tests of the next records, which rest on the new accounts.
-    func judge(from first: Int64, _ path: String) throws -> [Judging.Key] {
+    func judge(from first: Int64, _ path: String) throws -> [PendingRuleChecks.Key] {
         let records = try records(from: first)
         if records.count == Self.recordLimit, let last = records.last {
             try tasks.put(off: .findings, on: last.anchor + 1, path)
@@ -141,13 +141,15 @@ struct Derivation: CentreDuty {
         return try tests(of: records, path)
     }
 
-    private func tests(of records: [(anchor: Int64, kind: String)], _ path: String) throws -> [Judging.Key] {
+    private func tests(of records: [(anchor: Int64, kind: String)], _ path: String) throws -> [PendingRuleChecks.Key] {
         guard let first = records.first, let last = records.last else { return [] }
-        try PersonQuestions(apply: apply, set: .present).compareFindings(from: first.anchor, to: last.anchor)
+        try IdentityConflicts(apply: apply, set: .present).compareFindings(from: first.anchor, to: last.anchor)
         if path == Self.ofLevel { try apply.placing.reportMixed(from: first.anchor, to: last.anchor) }
         let tests = Dictionary(grouping: law.catalogue.editions.flatMap(\.nationalTests), by: \.kind)
         return records.flatMap { record in
-            (tests[record.kind] ?? []).map { Judging.Key(anchor: record.anchor, code: $0.code, path: $0.path) }
+            (tests[record.kind] ?? []).map {
+                PendingRuleChecks.Key(anchor: record.anchor, code: $0.code, path: $0.path)
+            }
         }
     }
 

@@ -17,7 +17,7 @@ import Vault
 /// 4. Judge the records by the national rules.
 ///
 /// Progress is kept in tables. Another change adds to the list, and repeats no work that it does not concern.
-struct InPlaceDerivation: CentreDuty {
+struct InPlaceDerivation: ApplyComponent {
     let apply: CentreApply
 
     /// Records that one step reads. Many of them delay the registrations behind the proposal.
@@ -65,10 +65,10 @@ struct InPlaceDerivation: CentreDuty {
     }
 
     /// Key that is due when other rules for the comparison of unnamed persons come into force.
-    private static let likeness = Judging.Key(anchor: 0, code: "likeness", path: "")
+    private static let likeness = PendingRuleChecks.Key(anchor: 0, code: "likeness", path: "")
 
     /// Begins to compare all open records about unnamed persons. Returns false if the key belongs to another duty.
-    func beginComparing(_ key: Judging.Key) throws -> Bool {
+    func beginComparing(_ key: PendingRuleChecks.Key) throws -> Bool {
         guard key == Self.likeness else { return false }
         var inputs = ChangedInputs()
         inputs.addCompared(by: law.catalogue.editions)
@@ -229,7 +229,7 @@ struct InPlaceDerivation: CentreDuty {
     // MARK: Findings
 
     /// Returns the tests of the next records, which rest on the new accounts.
-    func judge() throws -> [Judging.Key] {
+    func judge() throws -> [PendingRuleChecks.Key] {
         // The end of the accounts stores this task again.
         guard try !isRunning() else { return [] }
         let stale = try records.take(.judge, limit: Self.recordLimit)
@@ -239,11 +239,13 @@ struct InPlaceDerivation: CentreDuty {
         let comparedTypes = Set(editions.flatMap(\.likeness.accounts))
         let compared = Set(
             editions.flatMap(\.accountTypes).filter { comparedTypes.contains($0.code) }.flatMap(\.rules).map(\.kind))
-        var keys: [Judging.Key] = []
+        var keys: [PendingRuleChecks.Key] = []
         for record in stale {
             guard let kind = record.kind else { continue }
             if compared.contains(kind) { try apply.likenessReview.noteAgain(record.anchor) }
-            keys += (tests[kind] ?? []).map { Judging.Key(anchor: record.anchor, code: $0.code, path: $0.path) }
+            keys += (tests[kind] ?? []).map {
+                PendingRuleChecks.Key(anchor: record.anchor, code: $0.code, path: $0.path)
+            }
         }
         return keys
     }

@@ -135,13 +135,13 @@ struct ChangedCards {
     // MARK: The list
 
     /// Returns the first cards in the order of their numbers, without those that `closed` hides.
-    func cards(except closed: ClosedCards) throws -> [PastCount.Card] {
+    func cards(except closed: RestrictedCards) throws -> [PastCount.Card] {
         try listed.compactMap { anchor, own in try card(anchor, own.table, own.figures, closed) }
             .sorted { $0.number.packed < $1.number.packed }
     }
 
     private func card(
-        _ anchor: Int64, _ table: FactTable, _ figures: [String], _ closed: ClosedCards
+        _ anchor: Int64, _ table: FactTable, _ figures: [String], _ closed: RestrictedCards
     ) throws -> PastCount.Card? {
         let now = try row(of: table, "\(table.name) AS own WHERE record = ?2", anchor, PastFacts.presentPerson)
         var then = try row(of: table, "\(table.name) AS own WHERE record = ?2", anchor, PastFacts.person)
@@ -190,7 +190,8 @@ struct ChangedCards {
     }
 
     /// True if the card is about a person whose data are blocked or destroyed, also if no act hides it yet.
-    private func isHidden(_ anchor: Int64, number: Int64, of table: FactTable, _ closed: ClosedCards) throws -> Bool {
+    private func isHidden(_ anchor: Int64, number: Int64, of table: FactTable, _ closed: RestrictedCards) throws -> Bool
+    {
         try connection.rows(
             """
             SELECT high, low, EXISTS(SELECT 1 FROM late_card WHERE late_card.record = record.at AND block IS NULL)

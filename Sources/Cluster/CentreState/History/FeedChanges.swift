@@ -10,7 +10,7 @@ import Wire
 ///
 /// A new card writes nothing here, because the frontiers of `PastRows` show when it arrived. Rows name proposals, never
 /// transactions, so they are equal on all voters.
-struct FeedChanges: CentreDuty {
+struct FeedChanges: ApplyComponent {
     let apply: CentreApply
 
     /// `record` is an anchor, or the negated number of a page that has changed as a whole. The table is no step of the
@@ -58,7 +58,7 @@ struct FeedChanges: CentreDuty {
         for id in Set(parts.map(\.record)).sorted() { try noteRestricted(id) }
     }
 
-    /// Notes all records with this id if a restriction names it. `ClosedCards` hides such records together.
+    /// Notes all records with this id if a restriction names it. `RestrictedCards` hides such records together.
     func noteRestricted(_ common: RecordID) throws {
         guard try isKept, !law.nation.personal.matters(of: common).isEmpty else { return }
         for id in apply.preparer.names.ids(of: common) {

@@ -127,7 +127,7 @@ extension CentreStore {
         ) { Int($0.integer(0)) }
         return PastCount(
             position: try position(connection, at: past), answers: answers, presentPosition: try position(connection),
-            presentAnswers: present, cards: try cards.cards(except: ClosedCards(store: self, connection)),
+            presentAnswers: present, cards: try cards.cards(except: RestrictedCards(store: self, connection)),
             totalCards: cards.total, destructions: destructions ?? 0)
     }
 }

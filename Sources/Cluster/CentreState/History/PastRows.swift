@@ -7,7 +7,7 @@ import Storage
 ///
 /// A new card writes nothing here: its address and the frontier of its author tell when it arrived. Every row names
 /// the index of a proposal, never that of a transaction, so all voters store equal rows.
-struct PastRows: CentreDuty {
+struct PastRows: ApplyComponent {
     let apply: CentreApply
 
     /// `past_position`: frontier of an author, and the leader's clock, after a proposal. `past_person`: person of a

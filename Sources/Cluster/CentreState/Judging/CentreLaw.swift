@@ -9,7 +9,7 @@ import Wire
 struct CentreLaw: Sendable {
     private(set) var nation: NationLaw
     /// Rules by which the centre tells who is who.
-    var persons: PersonRules
+    var persons: PersonLinkingState
     let catalogue: Catalogue
     /// States that mean a conviction in force, by account type.
     let convictedStates: [String: Set<String>]
@@ -67,7 +67,7 @@ struct CentreLaw: Sendable {
         nation.senders.earlierRegisters << 32 + nation.enacted.count << 8 + Int(nation.level.number)
     }
 
-    init(_ nation: NationLaw, persons: PersonRules) {
+    init(_ nation: NationLaw, persons: PersonLinkingState) {
         self.nation = nation
         self.persons = persons
         let catalogue = nation.catalogue

@@ -16,16 +16,16 @@ extension LikenessReview {
     func noteReview(of anchors: [Int64]) {
         guard let review = law.edition(decidingOn: today).likeness.review else { return }
         for anchor in anchors {
-            apply.judging.again.insert(Judging.Key(anchor: anchor, code: review.rule, path: review.path))
+            apply.judging.again.insert(PendingRuleChecks.Key(anchor: anchor, code: review.rule, path: review.path))
         }
     }
 
     /// Raises findings on overdue pairs of a record and withdraws the others. Returns false if the key belongs to
     /// another rule.
-    func judgeReview(_ key: Judging.Key) throws -> Bool {
+    func judgeReview(_ key: PendingRuleChecks.Key) throws -> Bool {
         if try apply.inPlaceDerivation.beginComparing(key) { return true }
         guard let review = law.edition(decidingOn: today).likeness.review, key.code == review.rule else { return false }
-        let view = CentreNation(apply: apply)
+        let view = NationalRecordView(apply: apply)
         guard let standing = try apply.standing(key.anchor), standing.isAccounted,
             let record = try view.whole(key.anchor)
         else { return true }

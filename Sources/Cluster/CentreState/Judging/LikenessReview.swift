@@ -5,7 +5,7 @@ import Roles
 package import Storage
 
 /// A transaction's changes that affect similarity matching: the derived scopes, and the table if it was loaded.
-struct Liking {
+struct LikenessChanges {
     var touched: Set<AccountScope> = []
     /// Records that were joined to others, or that open no such account any more.
     var gone: Set<Int64> = []
@@ -13,7 +13,7 @@ struct Liking {
 }
 
 /// Proposes pairs of records that may describe one unnamed person, and stores what officials decide about them.
-struct LikenessReview: CentreDuty {
+struct LikenessReview: ApplyComponent {
     let apply: CentreApply
 
     /// Compares records whose accounts were derived in this transaction. An open record is compared with the open

@@ -8,7 +8,7 @@ import Wire
 ///
 /// The content of that opening decides whether it joins another territory's record with the same id. Until then the
 /// amendments form a record that no name leads to, and report V011. So they change no stranger's record, in any order.
-struct EarlyAmendments: CentreDuty {
+struct EarlyAmendments: ApplyComponent {
     let apply: CentreApply
 
     /// Returns the place in which an amendment waits. Nil if it names no entry of its territory, or if data with its

@@ -64,7 +64,7 @@ extension RecordAssignment {
     /// voters must stay equal.
     private func keepTerms(of anchor: Int64, _ before: CentrePreparer) throws {
         let terms = try IndexReading(store: store, connection: connection, preparer: before).terms(of: anchor)
-        try PersonalWork(apply: apply).keepTerms(terms, of: anchor)
+        try PersonalDataErasure(apply: apply).keepTerms(terms, of: anchor)
         for term in terms { apply.indexing.learn(term.token, leadsTo: term.value) }
     }
 

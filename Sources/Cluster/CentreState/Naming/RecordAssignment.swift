@@ -9,7 +9,7 @@ import Wire
 ///
 /// Senders choose document ids, so any clerk can write the id of another territory's card. From the fourth level on,
 /// such an id alone leads to no record that the territory does not hold.
-struct RecordAssignment: CentreDuty {
+struct RecordAssignment: ApplyComponent {
     let apply: CentreApply
 
     /// Record of an entry.
@@ -148,7 +148,7 @@ struct RecordAssignment: CentreDuty {
         let openings = record.documents.filter { $0.entry.act.opens }
         guard let first = openings.first else { return true }
         if record.closure?.closes(0, in: first.at, opens: true) ?? false {
-            return try KeptContent(apply: apply).isSame(document.content, record.anchor)
+            return try DestroyedContentTokens(apply: apply).isSame(document.content, record.anchor)
         }
         guard isHeld || document.opened.isSigned && openings.contains(where: \.opened.isSigned) else { return false }
         return !separatesAll

@@ -10,7 +10,7 @@ import Wire
 /// one.
 ///
 /// The entries of one record become entries of the other, as if its territory had held it. All numbers stay valid.
-struct RecordJoining: CentreDuty {
+struct RecordJoining: ApplyComponent {
     let apply: CentreApply
 
     private var reading: CentreReading { CentreReading(store: store, connection: connection) }
@@ -133,7 +133,7 @@ struct RecordJoining: CentreDuty {
         apply.recordChange -= 1
         try apply.deferredTasks.forgetAll(about: anchor)
         // The index goes on leading to the former record. A rebuilt index must do the same.
-        try PersonalWork(apply: apply).keepTerms(terms, of: anchor)
+        try PersonalDataErasure(apply: apply).keepTerms(terms, of: anchor)
         store.recent.withLock { $0.drop(anchor) }
         store.conflictIndex.noteChange(of: anchor)
         apply.judging.came[anchor] = nil

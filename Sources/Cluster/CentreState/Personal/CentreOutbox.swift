@@ -14,7 +14,7 @@ package struct CentreOutbox {
     package static let collection = "outbox.collection."
 
     /// Returns the centre's journal entries about electronic collections, the oldest first.
-    package func collections() throws(StorageError) -> [CentreJournal.Row] {
+    package func collections() throws(StorageError) -> [CentreAuditLog.Row] {
         let indexed = try store.file.read { connection -> [LogAddress]? in
             var cursor = try AuditCursor([[.collection]], store.blind, connection)
             return try cursor?.next(.max).map { LogAddress(packed: $0.at) }.filter { $0.author == .centre }.sorted()
@@ -25,13 +25,13 @@ package struct CentreOutbox {
     }
 
     /// Returns the centre's next audit entries about messages, the oldest first. Those of territories prove nothing.
-    package func entries(after index: EntryIndex, limit: Int) throws(StorageError) -> [CentreJournal.Row] {
+    package func entries(after index: EntryIndex, limit: Int) throws(StorageError) -> [CentreAuditLog.Row] {
         try entries(where: Self.isMessage, after: index, limit: limit)
     }
 
     private func entries(
         where condition: String, after index: EntryIndex = 0, limit: Int = .max
-    ) throws(StorageError) -> [CentreJournal.Row] {
+    ) throws(StorageError) -> [CentreAuditLog.Row] {
         let addresses: [LogAddress] = try store.file.read { connection in
             try connection.rows(
                 "SELECT at FROM journal WHERE \(condition) AND at > ? AND at <= ? ORDER BY at LIMIT ?",
@@ -44,7 +44,7 @@ package struct CentreOutbox {
 
     /// Returns the looks at persons in the centre's log after an entry, the oldest first.
     package func looks(after index: EntryIndex, limit: Int = .max) throws(StorageError) -> [EntryIndex] {
-        let actions = LookCounts.actions.sorted().map { "'\($0)'" }.joined(separator: ",")
+        let actions = AuditedReadCounts.actions.sorted().map { "'\($0)'" }.joined(separator: ",")
         return try store.file.read { connection in
             let select = try connection.statement(
                 "SELECT at FROM journal WHERE at > ? AND at <= ? AND action IN (\(actions)) ORDER BY at LIMIT ?")

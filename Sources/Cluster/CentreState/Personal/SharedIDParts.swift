@@ -73,7 +73,7 @@ extension CentrePersonalData {
     }
 }
 
-extension PersonalWork {
+extension PersonalDataErasure {
     /// Returns the stored records that parts with one record id concern, with their parts.
     func records(_ id: RecordID, _ parts: [PersonalAct.Part]) throws -> [(anchor: Int64, parts: [PersonalAct.Part])] {
         let ids = apply.preparer.names.ids(of: id)

@@ -7,7 +7,7 @@ import Vault
 
 /// Answers of officials about persons, from level 4 on. Table `answer` has them by pairs of subjects, so an answer also
 /// holds for later cards that say the same.
-struct PersonDecisions: CentreDuty {
+struct PersonDecisions: ApplyComponent {
     let apply: CentreApply
     let set: TableSet
 
@@ -40,7 +40,7 @@ struct PersonDecisions: CentreDuty {
             }
             let pair = SubjectBonds.Bond(first, second)
             let isSame = if case .link = act { true } else { false }
-            let questions = PersonQuestions(apply: apply, set: set)
+            let questions = IdentityConflicts(apply: apply, set: set)
             if first == second, let card = try questions.card(about: named) {
                 if isSame {
                     try store([named], isSame: true, at: at.packed, named: named)
@@ -204,7 +204,7 @@ struct PersonDecisions: CentreDuty {
         let own = SubjectBonds.Bond(former, subject)
         if let answer = try row(own), !answer.isSame, !answer.isDoubtful {
             // The other answers are not about the cards that said so before.
-            try PersonQuestions(apply: apply, set: set).insert(own, by: cause)
+            try IdentityConflicts(apply: apply, set: set).insert(own, by: cause)
             return []
         }
         var changed: [SubjectNumber] = []
@@ -220,7 +220,7 @@ struct PersonDecisions: CentreDuty {
             let isOfSame = answer.isSame || answer.isDoubtful
             let isContradicted = known.map { ($0.isSame || $0.isDoubtful) != isOfSame } ?? false
             if isContradicted, !answer.isDoubtful, try apply.subjectRows(in: set).subject(number) != nil {
-                try PersonQuestions(apply: apply, set: set).insert(pair, by: cause)
+                try IdentityConflicts(apply: apply, set: set).insert(pair, by: cause)
             }
             // No correction changes an answer about these two into its opposite. Otherwise the newest answer counts.
             if let known, isContradicted || known.at >= answer.at { continue }
@@ -236,7 +236,7 @@ struct PersonDecisions: CentreDuty {
             // A doubtful answer has its question already.
             let isAsked = answer.isDoubtful || !isDoubtful || !now.mayBe(other)
             if !isAsked, try apply.subjectRows(in: set).subject(number) != nil {
-                try PersonQuestions(apply: apply, set: set).insert(pair, by: cause)
+                try IdentityConflicts(apply: apply, set: set).insert(pair, by: cause)
             }
         }
         return changed
@@ -290,16 +290,16 @@ struct PersonDecisions: CentreDuty {
             .insert(StatedSubject(core: core, said: nil, store.blind))
         let number = try connection.row("SELECT max(number) FROM confirmed") { $0.integer(0) } ?? 0
         for place in places {
-            let row = PartedCards.Row(
+            let row = MisattributedCards.Row(
                 slot: place.slot, subject: own, at: isCorrected ? 0 : at.packed, number: number)
-            try PartedCards(apply: apply, set: set).insert(row, of: place.anchor)
+            try MisattributedCards(apply: apply, set: set).insert(row, of: place.anchor)
         }
         for anchor in Set(places.map(\.anchor)).sorted() { try apply.linkAgain(anchor) }
         return try target.flatMap { try link(SubjectBonds.Bond(own, $0), at: at.packed) }
     }
 
     private func restore(_ cards: [Serial]) throws -> OwnOutcome? {
-        let parted = PartedCards(apply: apply, set: set)
+        let parted = MisattributedCards(apply: apply, set: set)
         let anchors = try cards.map(anchor)
         for (card, anchor) in zip(cards, anchors) {
             guard let anchor, try !parted.rows(of: anchor).isEmpty else {
@@ -310,7 +310,7 @@ struct PersonDecisions: CentreDuty {
         }
         for anchor in Set(anchors.compactMap(\.self)).sorted() {
             for row in try parted.rows(of: anchor) {
-                try PersonQuestions(apply: apply, set: set).endAboutParted(row.subject)
+                try IdentityConflicts(apply: apply, set: set).endAboutParted(row.subject)
             }
             _ = try parted.delete(of: anchor)
             try apply.linkAgain(anchor)
@@ -368,7 +368,7 @@ struct PersonDecisions: CentreDuty {
     }
 
     func settle(_ pairs: [SubjectBonds.Bond]) throws {
-        let questions = PersonQuestions(apply: apply, set: set)
+        let questions = IdentityConflicts(apply: apply, set: set)
         for pair in pairs { try questions.answer(pair) }
         let subjects = Set(pairs.flatMap { [$0.first, $0.second] }).sorted()
         try PersonGrouping(apply: apply, set: set).settle(subjects, by: nil)

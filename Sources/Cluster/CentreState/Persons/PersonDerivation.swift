@@ -11,7 +11,7 @@ import Wire
 /// that people know. First the subjects of all cards are found, then the answers of officials are taken over, and then
 /// the accounts are derived (`Derivation`), whose last step replaces both sets. Cards are accepted meanwhile, but
 /// nothing that rests on persons is judged or answered.
-struct PersonDerivation: CentreDuty {
+struct PersonDerivation: ApplyComponent {
     let apply: CentreApply
 
     static let tables = ["former", "link", "party", "subject"]
@@ -33,7 +33,7 @@ struct PersonDerivation: CentreDuty {
         if try apply.derivation.records(from: 0).isEmpty {
             apply.change(persons: .present)
         } else {
-            try NextTables(connection: connection).make(for: Self.tables)
+            try ShadowTables(connection: connection).make(for: Self.tables)
             apply.change(persons: .deriving)
             apply.counters.set(CentreCounters.unreadActs, 1)
             try tasks.put(off: .persons, on: 0)

@@ -4,7 +4,7 @@ import Accounts
 ///
 /// Only subjects that are tied to a changed one are compared. Ties never leave this set, so the result is that of one
 /// comparison of all cards, whatever the order of their arrival.
-struct PersonGrouping: CentreDuty {
+struct PersonGrouping: ApplyComponent {
     let apply: CentreApply
     let set: TableSet
 
@@ -49,7 +49,7 @@ struct PersonGrouping: CentreDuty {
         let touched = persons.filter { person in
             person.subjects.contains { changed.contains($0) || former[$0] != nil || left.contains($0) }
         }
-        try PersonQuestions(apply: apply, set: set).update(
+        try IdentityConflicts(apply: apply, set: set).update(
             about: touched, numbers: left.union(changed), &finder, by: cause)
         try deriveAccounts(of: former, left: left, except: cause?.anchor)
     }

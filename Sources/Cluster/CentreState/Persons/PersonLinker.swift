@@ -7,7 +7,7 @@ import Wire
 
 /// Finds or creates the subjects that records describe. All cards that say the same about who somebody is have
 /// one subject.
-struct PersonLinker: CentreDuty {
+struct PersonLinker: ApplyComponent {
     let apply: CentreApply
     /// Set of the tables with the subjects.
     let set: TableSet
@@ -40,7 +40,7 @@ struct PersonLinker: CentreDuty {
         let held = isFirst ? [:] : try apply.slots(of: cause.anchor, in: set)
         let last = try apply.lastSubject()
         let parted = try previous.map {
-            try PartedCards(apply: apply, set: set).subjects(of: record, previous: $0, by: cause)
+            try MisattributedCards(apply: apply, set: set).subjects(of: record, previous: $0, by: cause)
         }
         /// Moves the subjects of destroyed persons with their elements, because the slots of a list are positions.
         func heldAfterMoves() throws -> [UInt16: SubjectNumber] {

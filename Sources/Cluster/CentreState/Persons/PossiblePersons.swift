@@ -30,7 +30,7 @@ package struct PossiblePersons: Hashable, Sendable {
 }
 
 /// Active wanted notices that match or possibly match a person.
-package struct OpenSearches: Hashable, Sendable {
+package struct ActiveWantedNotices: Hashable, Sendable {
     package var own: [StoredAccount] = []
     /// Everybody who is perhaps the same person and has an open search.
     package var perhaps: [PossiblePerson] = []
@@ -76,12 +76,12 @@ extension CentreSubjects {
     }
 
     /// Returns the open searches of a person, and of everybody who is perhaps the same.
-    package func openSearches(about subject: SubjectNumber) throws(StorageError) -> OpenSearches {
+    package func openSearches(about subject: SubjectNumber) throws(StorageError) -> ActiveWantedNotices {
         try store.file.read { connection in
             let person = try store.persons(connection).person(of: subject)
             var lookup = SearchRows(store, connection).lookup
             let found = try lookup.others(like: person)
-            return OpenSearches(
+            return ActiveWantedNotices(
                 own: try accounts(of: person, connection).filter(\.isOpenSearch),
                 perhaps: try possible(found.all.filter { $0.open == .search }, like: person, &lookup, connection),
                 isIncomplete: found.isPartlyCompared)

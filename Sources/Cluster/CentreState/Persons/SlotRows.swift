@@ -5,7 +5,7 @@ import Storage
 /// Rows of `replaced_person`: who is in a slot of a card since each correction that put somebody else there.
 ///
 /// The account entries of a card depend on them, also after the data of the persons were destroyed.
-struct SlotRows: CentreDuty {
+struct SlotRows: ApplyComponent {
     let apply: CentreApply
     /// Set of the tables with the subjects.
     let set: TableSet

@@ -105,7 +105,7 @@ extension CentreAccounts {
     private static let byPlace = "account_place CROSS JOIN account USING(type, scope)"
 
     private func isByPlace(_ filter: AccountFilter, _ connection: Connection) throws -> Bool {
-        try filter.territory != nil && AccountPlaces.isComplete(connection)
+        try filter.territory != nil && AccountTerritoryIndex.isComplete(connection)
     }
 
     /// Returns the filter's registers whose entries reach its state by expiry, as an SQL list.

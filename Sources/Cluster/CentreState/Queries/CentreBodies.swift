@@ -2,7 +2,7 @@ package import Law
 package import Storage
 
 /// Territorial office that an official order has created or closed. An office that only has a node has no row.
-package struct TerritoryBody: Hashable, Sendable {
+package struct TerritoryOffice: Hashable, Sendable {
     package var code: String
     package var name: String
     /// Act that closed the body, as `act NUMBER of DAY`. Nil if the body is open.
@@ -22,11 +22,11 @@ package struct TerritoryBody: Hashable, Sendable {
 
 extension CentreStore {
     /// Returns all bodies, ascending by code.
-    package func bodies() throws(StorageError) -> [TerritoryBody] { try file.read { try Self.bodies($0) } }
+    package func bodies() throws(StorageError) -> [TerritoryOffice] { try file.read { try Self.bodies($0) } }
 
-    static func bodies(_ connection: Connection) throws -> [TerritoryBody] {
+    static func bodies(_ connection: Connection) throws -> [TerritoryOffice] {
         return try connection.rows("SELECT code, name, closed_by, successor, handed FROM body ORDER BY code") {
-            TerritoryBody(
+            TerritoryOffice(
                 code: $0.text(0), name: $0.text(1), closedBy: $0.isNull(2) ? nil : $0.text(2),
                 successor: $0.text(3), handed: $0.optionalInteger(4))
         }

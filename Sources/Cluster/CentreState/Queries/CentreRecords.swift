@@ -298,7 +298,7 @@ package struct CentreRecords {
     package func anchors(document: String) throws(StorageError) -> Set<Int64>? {
         // Older records get the term in the derivation after the raise.
         guard store.lawInForce.current.indexesDocumentIDs, try store.derivedPercent() == nil,
-            try !store.file.read({ try UnreadWork.hasUnknownKinds($0) })
+            try !store.file.read({ try UnreadableRecordRetry.hasUnknownKinds($0) })
         else { return nil }
         return try anchors(with: [.documentID(document)])
     }

@@ -100,8 +100,9 @@ package struct CentreSubjects {
         }
     }
 
-    /// Returns the cards that are about somebody else than they say (`PartedCards`), each with what it says about that
-    /// person. Blocked and destroyed data are left out. If there are more than `limit`, the newest decisions count.
+    /// Returns the cards that are about somebody else than they say (`MisattributedCards`), each with what it says
+    /// about that person. Blocked and destroyed data are left out. If there are more than `limit`, the newest decisions
+    /// count.
     package func partedCards(
         limit: Int = 5000
     ) throws(StorageError) -> (cards: [(number: Serial, stated: [PartyIdentity])], isCut: Bool) {

@@ -6,7 +6,7 @@ import Synchronization
 
 /// Caches the possible matches of wanted persons. Possible matches are never stored, and comparing all wanted notices
 /// takes too long for a request, so a background job compares them.
-final class SearchPairMemory: Sendable {
+final class WantedMatchCache: Sendable {
     /// Possible changes to persons in a transaction.
     enum Change: Comparable { case nothing, cards, decisions }
 
@@ -109,7 +109,7 @@ extension CentreSubjects {
         // A comparison with an incomplete index would have to be repeated.
         guard store.index.lacks == 0 else { return }
         let version = store.searchPairs.state.withLock { $0.version }
-        let compared = SearchPairMemory.Comparison(version: version, others: try matches(of: person))
+        let compared = WantedMatchCache.Comparison(version: version, others: try matches(of: person))
         store.searchPairs.state.withLock {
             if $0.persons[person]?.version ?? 0 < version { $0.persons[person] = compared }
         }

@@ -9,7 +9,9 @@ extension CentrePreparer {
     /// - Parameters:
     ///   - slots: slots of its persons and entities, ascending.
     ///   - former: its earlier versions.
-    func claims(of record: DescribedRecord, _ slots: [UInt16], _ former: [ReplacedVersion], _ closure: RecordClosure?)
+    func claims(
+        of record: DescribedRecord, _ slots: [UInt16], _ former: [ReplacedVersion], _ closure: DestroyedRecordParts?
+    )
         -> [AccountClaim]
     {
         var own = AccountRecord(

@@ -31,7 +31,7 @@ struct AccountRows {
     }
 
     /// Returns who is in the slots of a record and, from level 4 on, who was there before corrections and before the
-    /// act of an official (`PartedCards`).
+    /// act of an official (`MisattributedCards`).
     ///
     /// - Parameters:
     ///   - subjects: the present subjects of the record.

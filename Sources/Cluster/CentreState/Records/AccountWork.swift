@@ -6,7 +6,7 @@ import Storage
 import Vault
 
 /// Derives the special accounts from records.
-struct AccountWork: CentreDuty {
+struct AccountWork: ApplyComponent {
     let apply: CentreApply
     /// Nil while an entry can change records.
     var opened: OpenedFollowUps?
@@ -150,7 +150,7 @@ struct AccountWork: CentreDuty {
         let day = max(record.accounted, Day(milliseconds: apply.latestMilliseconds))
         guard law.awaitsDates, let next = all.filter({ $0.isPending(on: day) }).map(\.day).min() else { return all }
         try DueRows(statements: statements)
-            .insert(Judging.Key(anchor: anchor, code: Self.pendingCode, path: ""), on: next.adding(days: -1))
+            .insert(PendingRuleChecks.Key(anchor: anchor, code: Self.pendingCode, path: ""), on: next.adding(days: -1))
         return all.filter { !$0.isPending(on: day) }
     }
 
@@ -263,7 +263,7 @@ struct AccountWork: CentreDuty {
         // While new rules are applied to old cards, all of them are derived again.
         let isCompared = isNew && statements.sets == [.present]
         let names = apply.preparer.names
-        let view = CentreNation(apply: apply)
+        let view = NationalRecordView(apply: apply)
         var found: Set<Int64> = []
         for cards in law.rules.earlierCards[card.kind.code] ?? [] {
             for other in try records(of: cards.kind, about: subjects, in: cards.slot) where other != anchor {
@@ -298,7 +298,7 @@ struct AccountWork: CentreDuty {
     /// - Parameter newEvents: number of events just inserted for a record that had none. If the scope has no others, it
     ///   has no account entries yet, so the delete is skipped.
     func derive(_ scope: AccountScope, newEvents: Int = 0) throws {
-        for set in statements.sets { try MatterWork(apply: apply, set: set).derive(scope, newEvents: newEvents) }
+        for set in statements.sets { try CaseWork(apply: apply, set: set).derive(scope, newEvents: newEvents) }
         if statements.sets.contains(.next) {
             // Rows from before level 4 have the numbers in clear.
             let sealed = apply.sealed(scope)

@@ -26,7 +26,7 @@ struct CentreReading {
         var day: Day
         var documents: [CentreDocument]
         /// Destroyed parts; nil if there are none.
-        var closure: RecordClosure?
+        var closure: DestroyedRecordParts?
         /// The only document, if the transaction has applied it and no other card decides what it says.
         var prepared: PreparedDocument?
     }

@@ -5,7 +5,7 @@ import Storage
 import StoreBase
 
 /// Rows that reports and lists read: the facts of a record and its discrepancies.
-struct FactRows: CentreDuty {
+struct FactRows: ApplyComponent {
     let apply: CentreApply
 
     /// Replaces the facts of a record in all sets that are written. A record that does not count has none.

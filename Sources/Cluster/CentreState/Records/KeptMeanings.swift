@@ -9,7 +9,7 @@ import Synchronization
 ///
 /// The rows are in `kept_fact` under record 0. They name persons by their events, because numbers of persons change. A
 /// correction of the decision ends its row, and so does an official's answer that parts the persons.
-extension MatterReading {
+extension CaseReading {
     /// Runs the deletion of fingerprints, and stores the meanings that it would change in the matters of these scopes.
     func keepingMeanings(in scopes: Set<AccountScope>, _ delete: () throws -> Void) throws {
         let all = Set(scopes.flatMap { scope in types(of: scope).map { AccountScope(type: $0, key: scope.key) } })
@@ -33,7 +33,7 @@ extension MatterReading {
     private static let clear = "clear"
 
     /// Returns the kept meaning of a person's decisions; nil if the cards decide.
-    func keptMeaning(of person: SubjectNumber, in events: [AccountEvent]) throws -> MatterPersons.Meaning? {
+    func keptMeaning(of person: SubjectNumber, in events: [AccountEvent]) throws -> CasePersons.Meaning? {
         guard reading.store.hasClosures.withLock({ $0 }), let scope = events.first?.scope else { return nil }
         let texts = try events.about(person).compactMap { event in
             try connection.row("SELECT text FROM kept_fact WHERE record = 0 AND name = ?", event.keptName) {

@@ -7,7 +7,7 @@ import Wire
 /// Keeps which destroyed fields each version of a card had filled in, if an account rule asks for that (level 5). An
 /// inspection is about its subject only if the card has a BIN. Without this fact, the entry would be about nobody, and
 /// the cancelled entry of a former subject would disappear.
-extension PersonalWork {
+extension PersonalDataErasure {
     /// - Parameter record: the record before the act closes these parts.
     func keepPresence(in parts: [PersonalAct.Part], of record: DescribedRecord, _ stored: CentreReading.Record) throws {
         guard apply.raised >= .fifth else { return }
@@ -21,13 +21,13 @@ extension PersonalWork {
         for (stamp, values) in versions + [(record.latest, record.values)] {
             for field in fields {
                 try insert.run(
-                    stored.anchor, "\(RecordClosure.presence) \(field) \(stamp.bits)", !values[field].isEmpty)
+                    stored.anchor, "\(DestroyedRecordParts.presence) \(field) \(stamp.bits)", !values[field].isEmpty)
             }
         }
     }
 }
 
-extension RecordClosure {
+extension DestroyedRecordParts {
     /// First word of the names in `kept_fact`. The number of the field and the stamp of the version follow.
     fileprivate static let presence = "has"
 

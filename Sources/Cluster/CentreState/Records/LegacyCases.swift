@@ -6,7 +6,7 @@ import StoreBase
 
 /// Case numbers of earlier registers are not unique in the nation. A decision that names no person must not end the
 /// case of a stranger in another territory.
-extension MatterReading {
+extension CaseReading {
     private typealias Origin = (anchor: Int64, territory: String)
 
     /// Returns the entries of a scope, each without the decisions of another territory's case.

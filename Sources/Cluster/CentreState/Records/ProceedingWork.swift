@@ -6,7 +6,7 @@ import Storage
 import Synchronization
 
 /// Keeps the state of each proceeding, and everything that follows from a step for the opening card.
-struct ProceedingWork: CentreDuty {
+struct ProceedingWork: ApplyComponent {
     let apply: CentreApply
 
     /// Codes of findings about proceedings. The catalogue has their texts.
@@ -188,13 +188,15 @@ struct ProceedingWork: CentreDuty {
         }
     }
 
-    private static func term(_ anchor: Int64) -> Judging.Key { Judging.Key(anchor: anchor, code: Code.late, path: "") }
+    private static func term(_ anchor: Int64) -> PendingRuleChecks.Key {
+        PendingRuleChecks.Key(anchor: anchor, code: Code.late, path: "")
+    }
 
     /// Reports a proceeding whose last day has passed. Waits until the territory that opened it has sent entries of a
     /// later day, because its step may be on the way.
     ///
     /// - Returns: false if the key belongs to another duty.
-    func judgeTerm(_ key: Judging.Key) throws -> Bool {
+    func judgeTerm(_ key: PendingRuleChecks.Key) throws -> Bool {
         guard key.code == Code.late else { return false }
         guard let row = try row(key.anchor), !row.isClosed, let until = row.until else { return true }
         guard until < today, try isHeard(key.anchor, since: until) else {

@@ -7,7 +7,7 @@ import Wire
 
 /// Sends records to the territories that hold them, and changes who holds a record. A holder receives all entries of
 /// the record and nothing else.
-struct RecordSharing: CentreDuty {
+struct RecordSharing: ApplyComponent {
     let apply: CentreApply
 
     /// Records of a closed body that one entry passes on. The limit keeps turns short.

@@ -4,7 +4,7 @@ import StoreBase
 
 /// Writes the `RecordTerm` bitmaps of the centre, one table for each order of the record list. They exist from level 6
 /// on, and are replicated state.
-struct RecordTermIndex: CentreDuty {
+struct RecordTermIndex: ApplyComponent {
     let apply: CentreApply
 
     /// Counter with the first anchor that the backfill has not reached: 0 without an index, `Int64.max` at the end.

@@ -5,8 +5,8 @@ package import StoreBase
 import Wire
 
 /// Stores the decisions that territories bring back after the centre has lost them. The leader decides them again
-/// (`ReturnRound`). Cards of a lost edition wait until then.
-struct ReturnedActRows: CentreDuty {
+/// (`LostDecisionReplay`). Cards of a lost edition wait until then.
+struct ReturnedActRows: ApplyComponent {
     let apply: CentreApply
 
     /// Recovery with which the centre lost a part of its own log.
@@ -157,7 +157,7 @@ struct ReturnedActRows: CentreDuty {
     }
 
     /// Returns true if the edition of this day cannot read the cards of a returned one, or has a gap. Its replacement
-    /// then unites two editions (`EditionProof.init(uniting:in:)`).
+    /// then unites two editions (`EditionValidator.init(uniting:in:)`).
     fileprivate static func unites(_ from: Day, _ counters: CentreCounters) throws -> Bool {
         var counters = counters
         return try counters.value(awaited(from)) != 0 || EditionGaps.isReplaceable(from, &counters)
@@ -214,7 +214,7 @@ extension CentreStore {
     /// Returns the defects for which an edition cannot be enacted today.
     package func defects(of source: EditionSource, on today: Day) throws(StorageError) -> [CatalogueDefect] {
         let isUniting = try file.read { try ReturnedActRows.unites(source.from, CentreCounters(connection: $0)) }
-        if isUniting { return EditionProof(uniting: source, in: catalogue).defects() }
-        return EditionProof(source: source, base: catalogue, today: today).defects()
+        if isUniting { return EditionValidator(uniting: source, in: catalogue).defects() }
+        return EditionValidator(source: source, base: catalogue, today: today).defects()
     }
 }

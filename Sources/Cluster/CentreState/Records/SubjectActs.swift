@@ -6,7 +6,7 @@ import Roles
 import Wire
 
 /// Applies decisions of officials about subjects. Such a decision is an access entry in the centre's log.
-struct SubjectActs: CentreDuty {
+struct SubjectActs: ApplyComponent {
     let apply: CentreApply
 
     /// Applies the decision in an access entry, if there is one. The entry is in the journal already.

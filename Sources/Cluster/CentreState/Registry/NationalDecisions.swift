@@ -7,7 +7,7 @@ import StoreBase
 import Wire
 
 /// Applies decisions and keys that hold for every node, and sends them to all territories.
-struct NationalDecisions: CentreDuty {
+struct NationalDecisions: ApplyComponent {
     let apply: CentreApply
 
     /// Applies a decision. A decision without effect is refused; its entry stays in the log.
@@ -32,8 +32,8 @@ struct NationalDecisions: CentreDuty {
         let insert = try connection.statement("INSERT INTO decision(at) VALUES(?)")
         try insert.run(at.packed)
         if case .personal(let act) = decision.matter {
-            try PersonalWork(apply: apply).take(act, index: index)
-            try RestrictionWork(apply: apply).take(act)
+            try PersonalDataErasure(apply: apply).take(act, index: index)
+            try RestrictionPropagation(apply: apply).take(act)
         }
         try apply.registryActs.repeatClosure(in: decision, at: at, index: index)
         try apply.sendToAll(entry: at)

@@ -7,7 +7,7 @@ import Vault
 import Wire
 
 /// Applies acts about seats and bodies. `Registry` decides whether an act takes effect.
-struct RegistryActs: CentreDuty {
+struct RegistryActs: ApplyComponent {
     let apply: CentreApply
 
     private var rows: RegistryRows { RegistryRows(connection) }
@@ -120,23 +120,23 @@ struct RegistryActs: CentreDuty {
         switch act.verb {
         case .added:
             try rows.save(
-                TerritoryBody(code: territory, name: act.name, closedBy: nil, successor: "", handed: nil))
+                TerritoryOffice(code: territory, name: act.name, closedBy: nil, successor: "", handed: nil))
         case .retired:
             let name = try CentreStore.bodies(connection).first { $0.code == territory }?.name ?? ""
             try rows.save(
-                TerritoryBody(code: territory, name: name, closedBy: basis, successor: act.successor, handed: 0))
+                TerritoryOffice(code: territory, name: name, closedBy: basis, successor: act.successor, handed: 0))
             apply.retired.insert(territory)
             try closeAuthors(
                 of: territory, because: .body(territory: territory, act: basis, successor: act.successor))
         case .reseated:
             let named = try CentreSeats(connection: connection).all().filter { $0.isCalled(act.name) }.map(\.author)
             try closeAuthors(
-                of: territory, only: registry.keepsSeatsApart && !act.name.isEmpty ? named : nil,
+                of: territory, only: registry.replacesSeatsIndividually && !act.name.isEmpty ? named : nil,
                 because: .node(territory: territory, act: basis))
         case .handed:
             return try apply.sharing.handOver(act, at: at, index: index)
         case .capped:
-            let cap = LineCap(bytesPerSecond: act.rate, from: act.from, to: act.to)
+            let cap = BandwidthCap(bytesPerSecond: act.rate, from: act.from, to: act.to)
             guard registry.isKnown(territory), cap.isWellFormed else {
                 return .refused(code: "cap", reason: "\(territory) is not known, or the cap is out of range")
             }
@@ -163,7 +163,7 @@ struct RegistryActs: CentreDuty {
         let successor = heir == territory ? "" : heir
         // The opening of either office can be lost, too.
         for code in [territory, successor] where !code.isEmpty && !registry.isKnown(code) {
-            try rows.save(TerritoryBody(code: code, name: "", closedBy: nil, successor: "", handed: nil))
+            try rows.save(TerritoryOffice(code: code, name: "", closedBy: nil, successor: "", handed: nil))
         }
         let act = TerritoryAct(verb: .retired, territory: territory, successor: successor, act: decision.act)
         _ = try take(act, at: at, index: index)
@@ -194,7 +194,7 @@ extension CentreApply {
         }
         var registry = Registry(
             authors: authors.mapValues(\.registered), bodies: Dictionary(uniqueKeysWithValues: bodies))
-        registry.keepsSeatsApart = level >= .fifth
+        registry.replacesSeatsIndividually = level >= .fifth
         return registry
     }
 }

@@ -101,7 +101,7 @@ struct RegistryRows {
 
     // MARK: Bodies
 
-    func save(_ body: TerritoryBody) throws {
+    func save(_ body: TerritoryOffice) throws {
         let insert = try connection.statement(
             "INSERT OR REPLACE INTO body(code, name, closed_by, successor, handed) VALUES(?, ?, ?, ?, ?)")
         try insert.run(body.code, body.name, body.closedBy, body.successor, body.handed)
@@ -113,7 +113,7 @@ struct RegistryRows {
         try update.run(anchor, territory)
     }
 
-    func save(_ cap: LineCap, of territory: String) throws {
+    func save(_ cap: BandwidthCap, of territory: String) throws {
         let insert = try connection.statement(
             "INSERT OR REPLACE INTO line_cap(territory, rate, open_from, open_to) VALUES(?, ?, ?, ?)")
         try insert.run(territory, Int64(cap.bytesPerSecond), Int64(cap.from), Int64(cap.to))

@@ -10,12 +10,13 @@ package enum CentreDowngrade {
     /// - Parameter log: folder of the Raft log.
     package static func run(path: String, log: String, owner: FileOwner, to level: Level) throws(StorageError) {
         let file = try DatabaseFile(
-            path: path, schema: CentreSchema.schema, owner: owner, promise: .durable, pageSize: CentreSchema.pageBytes
+            path: path, schema: CentreSchema.schema, owner: owner, durability: .durable,
+            pageSize: CentreSchema.pageBytes
         ) { connection in
             _ = try CentreStore.level(connection, highest: level)
             try checkLog(log, owner, connection, level)
         }
-        if level < .fifth { try file.turn { try $0.execute(undoingFifthLevel) } }
+        if level < .fifth { try file.transaction { try $0.execute(undoingFifthLevel) } }
         try file.closeWhole()
     }
 

@@ -1,8 +1,9 @@
 /// Tables about persons, and about personal data that an act has blocked or destroyed.
 extension CentreSchema {
-    /// Destroyed personal data. `closed`: parts of records by `RecordClosure.Part.storedScope`; `field` and `place`
-    /// locate a person in a list. `kept_fact` and `kept_term`: facts and search terms that can no longer be derived.
-    /// `erased_key`: keys that every node deletes, by matter and by the log index from which on they are closed.
+    /// Destroyed personal data. `closed`: parts of records by `DestroyedRecordParts.Part.storedScope`; `field` and
+    /// `place` locate a person in a list. `kept_fact` and `kept_term`: facts and search terms that can no longer be
+    /// derived. `erased_key`: keys that every node deletes, by matter and by the log index from which on they are
+    /// closed.
     static let closures = """
         CREATE TABLE closed(
             record INTEGER NOT NULL, slot INTEGER NOT NULL, scope INTEGER NOT NULL, field INTEGER, place INTEGER,
@@ -38,11 +39,11 @@ extension CentreSchema {
         CREATE INDEX conflict_of_record ON conflict(record);
         """
 
-    /// Persons from level 4 on (`PersonRules`). `subject`: all cards that say the same about who somebody is. `core`
-    /// is the keyed hash of what they say, `person` the least subject of the same person, `matter` the one that has
-    /// destroyed the data, and `death` is 1 if somebody with whom the subject is compared has died. `link.event`: day
-    /// of the card's event; NULL for a cancelled card. `said`: hashed facts (`StatedIdentity`). `answer`: decisions of
-    /// officials by the act at `at`. `question`: contradictions between two persons, with the record whose sender is
+    /// Persons from level 4 on (`PersonLinkingState`). `subject`: all cards that say the same about who somebody is.
+    /// `core` is the keyed hash of what they say, `person` the least subject of the same person, `matter` the one that
+    /// has destroyed the data, and `death` is 1 if somebody with whom the subject is compared has died. `link.event`:
+    /// day of the card's event; NULL for a cancelled card. `said`: hashed facts (`StatedIdentity`). `answer`: decisions
+    /// of officials by the act at `at`. `question`: contradictions between two persons, with the record whose sender is
     /// asked. `parted`: persons on cards who are somebody else than the card says. `at` is the act, or 0 if the card
     /// was about the same person before a correction, and `number` the last confirmed number before the act.
     /// `replaced_person`: who is in a slot since the correction at `place`, if corrections have put somebody else there
@@ -81,10 +82,10 @@ extension CentreSchema {
             PRIMARY KEY(number, person)) WITHOUT ROWID;
         """
 
-    /// Later cards of blocked and destroyed persons (`RestrictionWork`). `restricted_person`: subjects whose data a
-    /// matter has closed; 0 for persons who are not recognised. `late_card`: persons on cards that arrived later, with
-    /// that matter, and with the one that hides the card. Cards that arrive or are corrected during a raise wait there
-    /// with the last matter before them: their subject is minus the number of the record's entries before.
+    /// Later cards of blocked and destroyed persons (`RestrictionPropagation`). `restricted_person`: subjects whose
+    /// data a matter has closed; 0 for persons who are not recognised. `late_card`: persons on cards that arrived
+    /// later, with that matter, and with the one that hides the card. Cards that arrive or are corrected during a raise
+    /// wait there with the last matter before them: their subject is minus the number of the record's entries before.
     static let lateCards = """
         CREATE TABLE restricted_person(
             subject INTEGER NOT NULL, matter INTEGER NOT NULL, PRIMARY KEY(subject, matter)) WITHOUT ROWID;

@@ -270,8 +270,8 @@ extension CentreSchema {
         CREATE INDEX proceeding_open ON proceeding(until, record) WHERE closed = 0;
         """
 
-    /// Tree over all logs (`TreeRows`). `leaf`: hashes of the leaves. `tile`: roots of 256 leaves (level 1), 65,536
-    /// leaves (level 2) and so on. `chain.leaf`: leaf of the entry at this address. `head`: addresses of journal
+    /// Tree over all logs (`MerkleTreeRows`). `leaf`: hashes of the leaves. `tile`: roots of 256 leaves (level 1),
+    /// 65,536 leaves (level 2) and so on. `chain.leaf`: leaf of the entry at this address. `head`: addresses of journal
     /// entries about signed heads, by the size of the tree.
     private static let tree = """
         CREATE TABLE leaf(n INTEGER PRIMARY KEY, hash BLOB NOT NULL);
@@ -304,8 +304,8 @@ extension CentreSchema {
             PRIMARY KEY(high, low, territory)) WITHOUT ROWID;
         """
 
-    /// Progress of `StateWalk`: log index and leader's clock of the last step, digest of all rows so far, and table and
-    /// primary key of the last row.
+    /// Progress of `RollingStateDigest`: log index and leader's clock of the last step, digest of all rows so far, and
+    /// table and primary key of the last row.
     private static let walked = """
         CREATE TABLE walk(
             id INTEGER PRIMARY KEY CHECK(id = 1), idx INTEGER NOT NULL, leader INTEGER NOT NULL, digest BLOB NOT NULL,

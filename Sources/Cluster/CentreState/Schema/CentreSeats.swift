@@ -46,7 +46,7 @@ struct CentreSeats {
             seat: UInt32(row.integer(3)), frontier: EntryIndex(row.integer(4)), digest: digest,
             downlinkLast: UInt64(row.integer(6)), closed: row.text(8))
         seat.successor = row.optionalInteger(7).map { AuthorNumber(UInt32($0)) }
-        seat.cap = LineCap(
+        seat.cap = BandwidthCap(
             bytesPerSecond: UInt32(clamping: row.integer(14)), from: UInt16(clamping: row.integer(15)),
             to: UInt16(clamping: row.integer(16)))
         seat.key = row.isNull(17) ? nil : Digest(row.bytes(17))
@@ -79,11 +79,11 @@ struct CentreCounters {
     /// Beginning of the names of skipped ranges. The last number before the range follows, and the value is its end.
     static let skippedAfter = "skipped/"
     static let subject = "subject"
-    /// Name of the counter with the `PersonRules` in force.
+    /// Name of the counter with the `PersonLinkingState` in force.
     static let persons = "persons"
     /// Name of the counter with the leader's clock when the numbers of persons changed.
     static let personsSince = "persons since"
-    /// Name of the counter that is 1 until the acts from before level 4 are read (`RestrictionWork`).
+    /// Name of the counter that is 1 until the acts from before level 4 are read (`RestrictionPropagation`).
     static let unreadActs = "unread acts"
     /// Name of the counter with the leader's clock when the accounts of new rules replaced the others.
     static let rulesSince = "rules since"

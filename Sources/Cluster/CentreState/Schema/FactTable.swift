@@ -211,7 +211,7 @@ package struct FactTable: Sendable {
         }
         connection.endReads()
         for former in Set(moved.map(\.name)).subtracting(names.values).sorted() {
-            for left in TableSet.allCases.map({ $0.name(former) }) + [NextTables.replaced + former] {
+            for left in TableSet.allCases.map({ $0.name(former) }) + [ShadowTables.replaced + former] {
                 try connection.execute("DROP TABLE IF EXISTS \(left)")
             }
         }

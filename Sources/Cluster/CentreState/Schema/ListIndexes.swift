@@ -22,7 +22,7 @@ enum ListIndexes {
         ("proceeding_listed_by_code", "proceeding", "(code, \(CentreProceedings.lastDay)) WHERE closed = 0"),
     ]
 
-    /// Compares definitions, because an index has another name after `NextTables` has replaced its table.
+    /// Compares definitions, because an index has another name after `ShadowTables` has replaced its table.
     static func make(in connection: Connection) throws {
         let existing = try connection.texts(
             "SELECT tbl_name || substr(sql, instr(sql, '(')) FROM sqlite_schema WHERE type = 'index' AND sql NOTNULL")

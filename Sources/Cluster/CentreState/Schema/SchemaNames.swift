@@ -34,7 +34,7 @@ enum SchemaNames {
     }
 
     /// Returns `wanted` if no table and no index has this name, and a free name otherwise. Voters can name an index
-    /// differently: no query names one, and `StateWalk` reads tables only.
+    /// differently: no query names one, and `RollingStateDigest` reads tables only.
     static func freeIndex(_ wanted: String, in connection: Connection) throws -> String {
         var name = wanted
         var number = 0

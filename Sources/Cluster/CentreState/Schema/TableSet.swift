@@ -20,7 +20,7 @@ enum TableSet: Int, CaseIterable {
 }
 
 /// Creates the shadow set of derived tables, and swaps it in for the live set.
-struct NextTables {
+struct ShadowTables {
     let connection: Connection
 
     /// Prefix of tables that were replaced. Their rows are deleted in small steps.

@@ -105,8 +105,8 @@ package struct CentreDirectoryTrust {
                     + "If they have no quorum, see esep centre recover --help.")
     }
 
-    private func replacement(_ voters: Set<UInt64>) -> Replacement {
-        Replacement(
+    private func replacement(_ voters: Set<UInt64>) -> NodeReplacementCommands {
+        NodeReplacementCommands(
             former: configuration.name, isVoter: voters.contains(own), address: configuration.listen ?? "HOST:PORT",
             folder: directory.root.deletingLastPathComponent().path)
     }

@@ -35,7 +35,7 @@ package struct NodeDirectory: Sendable {
     var verifiedDecisions: String { path("decisions.verified") }
     /// File that reveals a copied directory (see `DirectoryMark`).
     package var place: String { path("place") }
-    /// Copy of the store that the leader makes for followers (see `CopySender`).
+    /// Copy of the store that the leader makes for followers (see `SnapshotSender`).
     package var storeCopy: String { path("store.copy") }
     /// Order for a recovery of the centre from this node, from its preparation to its end.
     package var recoveryOrder: String { path("recovery.json") }

@@ -32,7 +32,7 @@ extension DownlinkItem {
 extension ForeignEntry {
     /// Leaves a destroyed or damaged block unchanged. The territory reports it as the centre does.
     fileprivate func resealedWithGCM(_ block: SealedBlock, bound: RecordID) -> SealedBlock {
-        let place = SealingPlace(
+        let place = SealingContext(
             recordHigh: bound.high, recordLow: bound.low, author: at.author.number, slot: block.slot)
         guard let key = granted.first(where: { $0.leaf == block.leaf })?.key,
             let plain = try? Sealing.open(block.sealed, key: key, leaf: block.leaf, salt: nonceSalt, at: place),

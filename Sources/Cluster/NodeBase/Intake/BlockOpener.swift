@@ -106,7 +106,7 @@ package final class BlockOpener: BlockDecryptor {
 
     private func decrypt(_ block: SealedBlock, author: AuthorNumber, record: RecordID, salt: UInt64) -> [UInt8]? {
         guard let key = leafKey(author: author, leaf: block.leaf) else { return nil }
-        let place = SealingPlace(
+        let place = SealingContext(
             recordHigh: record.high, recordLow: record.low, author: author.number, slot: block.slot)
         return try? Sealing.open(block.sealed, key: key, leaf: block.leaf, salt: salt, at: place)
     }

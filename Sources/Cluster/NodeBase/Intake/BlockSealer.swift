@@ -71,7 +71,7 @@ package struct BlockSealer {
             preconditionFailure("author \(author.number) cannot derive the key of its own new block \(leaf)")
         }
         let raw = WritesCodec.encode(plain)
-        let place = SealingPlace(
+        let place = SealingContext(
             recordHigh: record.high, recordLow: record.low, author: author.number, slot: slot)
         do {
             let sealed = try Sealing.seal(

@@ -50,7 +50,7 @@ package final class DrafterPool: Sendable {
 package enum AccessNote {
     package static let basis: FieldNumber = 1
     package static let purpose: FieldNumber = 2
-    package static let terms = LookCounts.termsField
+    package static let terms = AuditedReadCounts.termsField
     /// Code of the look's ground. Looks from before the list of grounds have none.
     package static let ground: FieldNumber = 4
     /// Basis of a look for which the officer gave neither basis nor purpose. A registrar gives a purpose only.
@@ -64,15 +64,16 @@ package enum AccessNote {
 
     /// Returns the content for an action of the caller. A look without a reason says so in the journal.
     package static func writes(of action: String, by caller: Caller, terms: String) -> [Write] {
-        guard LookCounts.actions.contains(action) else {
+        guard AuditedReadCounts.actions.contains(action) else {
             return writes(basis: caller.basis, purpose: caller.purpose, terms: terms)
         }
         let isGiven = caller.basis.isReason || caller.purpose.isReason
-        let ground: LookGround? =
-            action == AccessEntry.disclosure ? LookGround.ownRequest : LookGround.named(by: caller.purpose)
+        let ground: AuditedReadGround? =
+            action == AccessEntry.disclosure
+            ? AuditedReadGround.ownRequest : AuditedReadGround.named(by: caller.purpose)
         return writes(
             basis: isGiven ? caller.basis : noBasis, purpose: caller.purpose, terms: terms,
-            ground: ground?.code ?? LookGround.unlisted)
+            ground: ground?.code ?? AuditedReadGround.unlisted)
     }
 
     package static func writes(basis: String, purpose: String, terms: String, ground: String = "") -> [Write] {
@@ -85,7 +86,7 @@ package enum AccessNote {
     /// Returns the numbers of the records that an officer has read. Other actions have search terms in the same field,
     /// which the journal does not show.
     package static func records(of action: String, in writes: [Write]) -> [String] {
-        guard LookCounts.recordActions.contains(where: action.hasPrefix) else { return [] }
+        guard AuditedReadCounts.recordActions.contains(where: action.hasPrefix) else { return [] }
         return text(terms, in: writes).split(separator: " ").map(String.init)
     }
 

@@ -63,7 +63,7 @@ struct DryRun {
     private func shown(_ record: RecordID, stored: ShownRecord?, in edition: Edition) -> ShownRecord? {
         guard let own = entries[record] else { return stored }
         var documents = stored?.documents ?? []
-        var names = LastingNames(documents)
+        var names = StableEntryNames(documents)
         for (index, bytes) in own {
             guard let entry = try? EntryCodec.decode(bytes), case .document(var body) = entry.body else { return nil }
             body.writes = names.resolved(body.writes)
@@ -94,7 +94,7 @@ struct DryRun {
             guard case .refused(let problems) = outcome else { return outcome }
             return try refuse(document, problems)
         }
-        var (isComplete, refutations): (Bool, [[Refutation]]) = (true, [])
+        var (isComplete, refutations): (Bool, [[ReferenceContradiction]]) = (true, [])
         for version in check?.versions ?? [] {
             let found = try store.refuted(version) { identity in
                 guard touches(identity) else { return nil }

@@ -3,7 +3,7 @@ package import Records
 package import Roles
 
 /// Contradiction between a document and a record that it refers to.
-package struct Refutation: Sendable {
+package struct ReferenceContradiction: Sendable {
     var problem: Problem
     /// True if the document names the record by a number. Release 4 accepted such a document, so programs and files
     /// only get a warning.
@@ -95,7 +95,7 @@ package struct IntakeBatch {
     /// Refuses documents that contradict records on this node and removes their drafts, or adds warnings.
     ///
     /// - Parameter refutations: those of each document in `references`.
-    mutating func refute(_ refutations: [[Refutation]], at store: any DraftStore) throws(NodeError) {
+    mutating func refute(_ refutations: [[ReferenceContradiction]], at store: any DraftStore) throws(NodeError) {
         var remaining = refutations[...]
         for refuted in referring.reversed() {
             let found = ReferenceCheck.added(remaining.suffix(refuted.check.versions.count))

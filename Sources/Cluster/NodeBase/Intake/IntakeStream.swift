@@ -21,9 +21,10 @@ package protocol DraftStore: Sendable {
     func renewed(_ drafter: Drafter) -> Drafter
     /// Compares each document with the records on this node to which it refers. Returns the problems of each document.
     /// Records that this node does not have cause no problem here; the centre checks them later.
-    func refuted(_ documents: [CheckedDocument]) async throws(NodeError) -> [[Refutation]]
+    func refuted(_ documents: [CheckedDocument]) async throws(NodeError) -> [[ReferenceContradiction]]
     /// Compares one document in the same way. A record that `unstored` returns replaces the stored one.
-    func refuted(_ document: CheckedDocument, unstored: (RecordID) -> UnstoredRecord?) throws(NodeError) -> [Refutation]
+    func refuted(_ document: CheckedDocument, unstored: (RecordID) -> UnstoredRecord?) throws(NodeError)
+        -> [ReferenceContradiction]
     /// Returns true if this territory has registered a document with this id.
     func isRegistered(_ document: RecordID) throws(NodeError) -> Bool
     /// Judges a document as `takePart` does, without registering it.
@@ -47,7 +48,7 @@ package protocol DraftStore: Sendable {
 extension DraftStore {
     /// Refutes nothing at the centre, which accepts no uploads.
     package func refuted(_ document: CheckedDocument, unstored: (RecordID) -> UnstoredRecord?) throws(NodeError)
-        -> [Refutation]
+        -> [ReferenceContradiction]
     { [] }
 
     package func isRegistered(_ document: RecordID) throws(NodeError) -> Bool { false }

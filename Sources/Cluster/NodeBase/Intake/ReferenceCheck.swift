@@ -25,7 +25,7 @@ package struct ReferenceCheck: Sendable {
     }
 
     /// Returns the contradictions that the document adds, given those of each version.
-    static func added(_ found: some Collection<[Refutation]>) -> [Refutation] {
+    static func added(_ found: some Collection<[ReferenceContradiction]>) -> [ReferenceContradiction] {
         let former = found.dropFirst().joined().map(\.problem)
         return found.first?.filter { !former.contains($0.problem) } ?? []
     }

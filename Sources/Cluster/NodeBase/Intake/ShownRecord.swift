@@ -9,7 +9,7 @@ package struct ShownRecord: Sendable {
     package var view: Records.RecordView
     /// True if the document id also identifies another record of this kind that is not cancelled.
     package var isAmbiguous = false
-    var names = LastingNames()
+    var names = StableEntryNames()
     /// Documents of the record; empty unless `NationLaw.detectsAllConflicts`.
     var documents: [ReadDocument] = []
     var hasUnreadBlocks = false
@@ -21,7 +21,7 @@ package struct ShownRecord: Sendable {
 extension ShownRecord {
     package init(_ record: RecordID, _ read: ReadRecord) {
         self.init(
-            record: record, view: read.unrestricted.merged, names: LastingNames(read.documents),
+            record: record, view: read.unrestricted.merged, names: StableEntryNames(read.documents),
             documents: read.detectsAllConflicts ? read.unrestricted.documents : [],
             hasUnreadBlocks: read.documents.contains(where: \.isUnread), destroyedSlots: read.destroyedSlots)
     }

@@ -15,6 +15,6 @@ package struct ActRequest: Hashable, Sendable {
 
     package init(_ fields: ActFields) throws(NodeError) {
         self.init(number: fields.number, date: try Day(fields.date, of: "date"), basis: fields.basis)
-        try JournalWords.requireNameless([number, basis])
+        try AuditLogWords.requireNameless([number, basis])
     }
 }

@@ -1,5 +1,5 @@
 /// Peer that forwarded a request, as identified by its certificate.
-package enum Asker: Hashable, Sendable {
+package enum ForwardingPeer: Hashable, Sendable {
     case territory(String)
     /// Member of the centre's group. It has already checked the rights of the officer who asks.
     case centre(String)

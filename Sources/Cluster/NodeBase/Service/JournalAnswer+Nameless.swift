@@ -17,7 +17,7 @@ extension JournalAnswer {
     package var nameless: JournalAnswer {
         var line = self
         let isAct = purpose.wholeMatch(of: /act .+ of [0-9]{4}-[0-9]{2}-[0-9]{2}/) != nil && subjects.isEmpty
-        if Self.impersonal.contains(where: action.hasPrefix) || isAct && !LookCounts.actions.contains(action) {
+        if Self.impersonal.contains(where: action.hasPrefix) || isAct && !AuditedReadCounts.actions.contains(action) {
             // Releases below 4 accepted acts that name a person.
             if Self.anybody.isAnybodyNamed(in: basis) { line.basis = Self.hidden }
             if isAct, Self.anybody.isAnybodyNamed(in: purpose) { line.purpose = Self.hidden }
@@ -33,6 +33,6 @@ extension JournalAnswer {
 
     private static func nameless(_ reason: String) -> String {
         let fixed = ["", AccessNote.noBasis, AccessNote.destroyed, AccessNote.unread]
-        return fixed.contains(reason) || LookGround.named(by: reason) != nil ? reason : hidden
+        return fixed.contains(reason) || AuditedReadGround.named(by: reason) != nil ? reason : hidden
     }
 }

@@ -3,7 +3,7 @@ package import Uplink
 
 extension LineCapAnswer {
     /// Describes a cap at a given time. Returns nil if the line has no cap.
-    package init?(_ cap: LineCap, wallMilliseconds: UInt64) {
+    package init?(_ cap: BandwidthCap, wallMilliseconds: UInt64) {
         let hasHours = cap.from != cap.to
         guard cap.bytesPerSecond > 0 || hasHours else { return nil }
         self.init(

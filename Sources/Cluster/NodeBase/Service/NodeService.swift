@@ -67,7 +67,7 @@ package protocol NodeService: Sendable {
     func forward(_ request: [UInt8]) async throws(NodeError) -> [UInt8]
     /// Sets the function that answers forwarded queries at the centre. `asker` comes from the certificate of the
     /// session.
-    func onForwarded(_ answer: @escaping @Sendable (_ request: [UInt8], _ asker: Asker) async -> [UInt8])
+    func onForwarded(_ answer: @escaping @Sendable (_ request: [UInt8], _ asker: ForwardingPeer) async -> [UInt8])
 
     // Linearizable reads at any member of the centre
     /// Runs `body` once this follower's store is current. Returns nil if the request must be forwarded instead.

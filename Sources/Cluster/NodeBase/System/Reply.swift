@@ -37,7 +37,7 @@ package final class Reply<Value: Sendable>: Sendable {
 }
 
 /// Event that happens once and that any number of callers can await.
-package final class Milestone: Sendable {
+package final class OneShotEvent: Sendable {
     /// Callers that wait; nil after the event.
     private let waiting = Mutex<[CheckedContinuation<Void, Never>]?>([])
 

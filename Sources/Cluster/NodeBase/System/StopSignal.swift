@@ -20,7 +20,7 @@ package final class StopSignal: Sendable {
     private let state = Mutex(State.running([]))
     private let isRequested = Atomic(false)
     /// Reached when the node begins to stop, whatever the reason.
-    package let begun = Milestone()
+    package let begun = OneShotEvent()
 
     package init() {}
 

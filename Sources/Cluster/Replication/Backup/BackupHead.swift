@@ -132,7 +132,7 @@ struct BackupContent: Codable, Sendable {
     var behindSince: UInt64?
 
     struct Needs: Codable, Hashable, Sendable {
-        /// Text of the `KeyMark`.
+        /// Text of the `KeyringFingerprint`.
         var mark: String
         /// Number of CA rotations that the node had applied.
         var replacements: UInt32

@@ -294,7 +294,7 @@ package struct BackupRestore {
         var last = LastBackup()
         // Keys that lack passwords must not be mistaken for complete ones.
         let mark = backup.content.needs.map {
-            keys.areComplete(for: backup.content) ? $0.mark : String(KeyMark(text: $0.mark).dataPart)
+            keys.areComplete(for: backup.content) ? $0.mark : String(KeyringFingerprint(text: $0.mark).dataPart)
         }
         last.keys = LastBackup.Keys(
             moment: keys.file.head.moment, place: keys.file.path, mark: mark,

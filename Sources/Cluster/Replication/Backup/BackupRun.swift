@@ -10,9 +10,9 @@ package import Wire
 package struct BackupRun: Sendable {
     /// Store as it was at a position. The centre also needs the head of its Raft log there.
     package struct Held: Sendable {
-        var file: HeldFile
+        var file: PinnedDatabaseFile
         /// Search index, held shortly before; nil if it is not complete.
-        var index: HeldFile?
+        var index: PinnedDatabaseFile?
         var position: UInt64
         var log: SnapshotHead?
         var moment = SystemClock.wallMilliseconds
@@ -21,7 +21,7 @@ package struct BackupRun: Sendable {
         /// True if the member followed no leader, however new its last entry is.
         var isCutOff = false
 
-        package init(file: HeldFile, index: HeldFile? = nil, position: UInt64, log: SnapshotHead?) {
+        package init(file: PinnedDatabaseFile, index: PinnedDatabaseFile? = nil, position: UInt64, log: SnapshotHead?) {
             self.file = file
             self.index = index
             self.position = position
@@ -136,7 +136,7 @@ package struct BackupRun: Sendable {
 
 extension OpenedFiles {
     /// Returns the present mark of the node's keys.
-    package func keyMark() throws -> KeyMark { try keyring.mark(replacements: try replacements()) }
+    package func keyMark() throws -> KeyringFingerprint { try keyring.mark(replacements: try replacements()) }
 
     fileprivate func replacements() throws -> UInt32 {
         KeysFile.replacements(in: try directory.read(directory.certificate))

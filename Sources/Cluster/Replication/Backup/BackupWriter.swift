@@ -23,7 +23,7 @@ package struct BackupWriter {
         }
 
         /// Closes the held file as soon as all of it is read.
-        init(_ part: BackupPart, holding file: HeldFile) {
+        init(_ part: BackupPart, holding file: PinnedDatabaseFile) {
             self.part = part
             length = file.length
             read = { offset, count throws(NodeError) in
@@ -82,7 +82,7 @@ package struct BackupWriter {
 
     /// - Parameter index: search index, held before the store. So it has no entry that the store lacks.
     func write(
-        _ store: HeldFile, index: HeldFile?, _ facts: Facts
+        _ store: PinnedDatabaseFile, index: PinnedDatabaseFile?, _ facts: Facts
     ) throws(NodeError) -> (head: BackupHead, path: String) {
         try write([Source(.store, holding: store)] + (index.map { [Source(.index, holding: $0)] } ?? []), facts)
     }

@@ -35,7 +35,7 @@ package final class Backups: Sendable {
     private let holding: Holding
     private let state = Mutex(State())
     /// Queue for file work, so that it does not block threads of the shared pool.
-    private static let queue = DispatchQueue(label: "esep.backup", qos: BulkWork.priority)
+    private static let queue = DispatchQueue(label: "esep.backup", qos: BackgroundPriority.priority)
 
     private init(
         _ files: OpenedFiles, index: NodeIndex, level: LevelInForce, logger: Logger, holding: @escaping Holding
@@ -172,7 +172,7 @@ package final class Backups: Sendable {
     private func hold() async throws -> Held {
         // An older release could not restore a backup with an index.
         let mayHaveIndex = level.current >= .fourth
-        let index = try await Self.inBackground { [self] () throws -> HeldFile? in
+        let index = try await Self.inBackground { [self] () throws -> PinnedDatabaseFile? in
             guard mayHaveIndex else { return nil }
             return try self.index.hold { () throws(StorageError) in try checkStop() }
         }
@@ -187,7 +187,7 @@ package final class Backups: Sendable {
     }
 
     /// Returns what SQLite's own check finds in the store.
-    private func findings(in store: HeldFile) throws -> [String] {
+    private func findings(in store: PinnedDatabaseFile) throws -> [String] {
         let check = DatabaseCheck(store)
         state.withLock { $0.check = check }
         defer { state.withLock { $0.check = nil } }

@@ -15,7 +15,7 @@ extension CentreNode {
         goesOn: @escaping @Sendable () throws(StorageError) -> Void
     ) async throws -> Backups.Held {
         // A single node compacts its log up to the durable index, so compaction is paused until the head is known.
-        // Larger groups always retain enough of the log, and there only `CopySender` pauses compaction.
+        // Larger groups always retain enough of the log, and there only `SnapshotSender` pauses compaction.
         let isAlone = (published.membership?.members.count ?? 0) < 2
         if isAlone { give(.holdLog(true)) }
         defer { if isAlone { give(.holdLog(false)) } }

@@ -14,7 +14,8 @@ package struct KeysFile: Sendable {
         var format = 1
         var owner: BackupOwner
         package var moment: UInt64
-        /// Authors whose key trees the file holds. Only backups of data without a `KeyMark` are compared with them.
+        /// Authors whose key trees the file holds. Only backups of data without a `KeyringFingerprint` are compared
+        /// with them.
         var authors: [UInt32]
         var publicKey: String
         var envelopeKey = ""

@@ -19,7 +19,7 @@ package struct LastBackup: Codable, Hashable, Sendable {
     struct Keys: Codable, Hashable, Sendable {
         var moment: UInt64
         var place: String
-        /// Text of its `KeyMark`; nil if a program before the fifth release has made it.
+        /// Text of its `KeyringFingerprint`; nil if a program before the fifth release has made it.
         var mark: String?
         /// Time of the newest data backup that these keys decrypt; nil if that is the last one made before them.
         var opens: UInt64?
@@ -57,7 +57,7 @@ package struct LastBackup: Codable, Hashable, Sendable {
 
     package static func load(_ directory: NodeDirectory) -> LastBackup {
         do {
-            return try UnreadNote.value(at: directory.lastBackup) ?? LastBackup()
+            return try UnreadableBackupNote.value(at: directory.lastBackup) ?? LastBackup()
         } catch {
             var last = LastBackup()
             last.isUnread = true
@@ -111,7 +111,7 @@ package struct LastBackup: Codable, Hashable, Sendable {
     /// Returns a warning if no key backup decrypts everything; otherwise nil.
     ///
     /// - Parameter present: mark of the keys that the node has now.
-    func keyWarning(_ present: KeyMark) -> String? {
+    func keyWarning(_ present: KeyringFingerprint) -> String? {
         guard let keys else {
             return "The keys of this node were never backed up, and without them no backup can be opened. "
                 + Self.keysRemedy
@@ -126,7 +126,7 @@ package struct LastBackup: Codable, Hashable, Sendable {
     private static let keysRemedy = "Back them up: `esep backup create --keys-to`."
 
     /// Returns the moment of the newest data that the last key backup decrypts; nil if it decrypts everything.
-    func oldKeys(_ present: KeyMark) -> UInt64? {
+    func oldKeys(_ present: KeyringFingerprint) -> UInt64? {
         guard let keys, keys.mark != present.text else { return nil }
         // Earlier releases kept advancing `opens` after a CA rotation.
         return keys.mark == nil ? keys.moment : keys.opens ?? keys.moment

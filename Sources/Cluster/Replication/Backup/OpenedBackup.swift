@@ -69,17 +69,17 @@ struct OpenedKeys {
     /// Number of CA rotations that the node had applied.
     let replacements: UInt32
     /// Marks of all data that these keys decrypt.
-    private let marks: Set<KeyMark>
+    private let marks: Set<KeyringFingerprint>
 
     /// Returns true if the keys decrypt all data of a backup.
     func open(_ content: BackupContent) -> Bool {
         guard let needs = content.needs else { return missingAuthors(of: content).isEmpty }
-        return marks.contains { $0.dataPart == KeyMark(text: needs.mark).dataPart }
+        return marks.contains { $0.dataPart == KeyringFingerprint(text: needs.mark).dataPart }
     }
 
     /// Returns true if the keys also have all passwords and keys of bundles that a backup names.
     func areComplete(for content: BackupContent) -> Bool {
-        content.needs.map { marks.contains(KeyMark(text: $0.mark)) } ?? true
+        content.needs.map { marks.contains(KeyringFingerprint(text: $0.mark)) } ?? true
     }
 
     /// Returns the authors of a backup whose key trees are not here, ascending.
@@ -101,7 +101,8 @@ struct OpenedKeys {
         }
         let replacements = KeysFile.replacements(in: files.first { $0.name == KeysFile.certificateName }?.bytes ?? [])
         self.replacements = replacements
-        let (held, marks) = try NodeError.translating { [files] () throws(StorageError) -> ([UInt8]?, Set<KeyMark>) in
+        let (held, marks) = try NodeError.translating {
+            [files] () throws(StorageError) -> ([UInt8]?, Set<KeyringFingerprint>) in
             for (name, bytes) in files where name == "keyring.sqlite" || name == "epoch.slot" {
                 try SmallFile.replace(folder + "/" + name, with: bytes)
             }

@@ -29,12 +29,12 @@ package struct RehearsalNote: Codable, Hashable, Sendable {
     private static let name = "/rehearsal.json"
 
     /// Returns nil if there was no rehearsal.
-    static func load(_ directory: NodeDirectory) throws(UnreadNote) -> RehearsalNote? {
-        try UnreadNote.value(at: directory.root.path + name)
+    static func load(_ directory: NodeDirectory) throws(UnreadableBackupNote) -> RehearsalNote? {
+        try UnreadableBackupNote.value(at: directory.root.path + name)
     }
 
     /// Returns the warning about a result that cannot be read.
-    static func warning(_ unread: UnreadNote) -> String {
+    static func warning(_ unread: UnreadableBackupNote) -> String {
         "The result of the last rehearsal is unknown, because \(unread.path) cannot be read. \(again)"
     }
 
@@ -50,12 +50,12 @@ package struct RehearsalNote: Codable, Hashable, Sendable {
     static func take(from folder: BackupFolder, to directory: NodeDirectory) -> String? {
         do {
             // A sound result replaces one that cannot be read.
-            guard let found: RehearsalNote = try UnreadNote.value(at: folder.path + name),
+            guard let found: RehearsalNote = try UnreadableBackupNote.value(at: folder.path + name),
                 found.mark == (try folder.owner().mark), found.moment > (try? load(directory))?.moment ?? 0
             else { return nil }
             try found.save(in: directory.root.path)
             return nil
-        } catch let unread as UnreadNote {
+        } catch let unread as UnreadableBackupNote {
             return warning(unread)
         } catch {
             return "The result of the last rehearsal was not copied from \(folder.path): \(error)"

@@ -198,7 +198,7 @@ extension BundleImports {
         }
         let (number, reply) = node.seatings.open()
         let session = Session(number)
-        node.give(.linkUp(session, peer, pass: SystemRandom.bytes(UplinkLimits.passBytes)))
+        node.give(.linkUp(session, peer, pass: SystemRandom.bytes(UplinkLimits.sessionTokenBytes)))
         node.give(.received(session, .reseat(reseat)))
         defer { node.give(.linkDown(session)) }
         guard let answer = await reply.value() else { throw .leadChanged }
@@ -229,7 +229,7 @@ extension BundleImports {
 }
 
 extension BundleMessages {
-    fileprivate var asked: CarriedRequests { CarriedRequests(uplink) }
+    fileprivate var asked: ParsedBundleRequests { ParsedBundleRequests(uplink) }
 }
 
 extension PeerCertificate {

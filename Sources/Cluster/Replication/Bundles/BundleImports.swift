@@ -108,7 +108,7 @@ package struct BundleImports {
             author: UInt64(frame.author), territory: seat.territory, first: first, last: last, outcome: .sound,
             frontier: seat.frontier)
         // The command checks all files before it imports the first, so their order does not matter for this evidence.
-        let checkpoint = said.flatMap { CarriedRequests($0.uplink).hello?.checkpoint } ?? []
+        let checkpoint = said.flatMap { ParsedBundleRequests($0.uplink).hello?.checkpoint } ?? []
         if try await rollbacks.isRolledBack(checkpoint, from: seat.name, isDryRun: isCheck) { throw .rolledBack }
         if isCheck { return view }
         var caller = caller
@@ -200,8 +200,8 @@ package struct BundleImports {
 
     /// Passes a batch to the event loop in parts, so that administrative operations wait for one part only. Returns the
     /// outcome of the last part, or of the first that is not accepted.
-    func propose(_ batch: Batch, previous: Digest, downlinkTaken: UInt64) async -> CarriedOutcome {
-        var outcome = CarriedOutcome.notNow
+    func propose(_ batch: Batch, previous: Digest, downlinkTaken: UInt64) async -> BundledBatchOutcome {
+        var outcome = BundledBatchOutcome.notNow
         for (part, previous) in Self.parts(of: batch, previous: previous) {
             let (ticket, reply) = node.carried.open()
             node.give(.carried(Ticket(ticket), part, previous: previous, downlinkTaken: downlinkTaken))

@@ -23,14 +23,14 @@ package struct CentreMember {
     let rivals: RivalCentres
     let adoption: AuthorityAdoption
     let erasure: KeyErasure
-    let bundles: BundleRounds
+    let bundles: BundleMaintenance
     let stopping: StopSignal
     let logger: Logger
 
     package init(
         files: OpenedFiles, own: OwnCertificate, store: CentreStore, node: CentreNode, peers: Peers,
         renewal: CertificateRenewal, messages: GroupMessages, sessions: Sessions, repair: StoreRepair,
-        rivals: RivalCentres, adoption: AuthorityAdoption, erasure: KeyErasure, bundles: BundleRounds,
+        rivals: RivalCentres, adoption: AuthorityAdoption, erasure: KeyErasure, bundles: BundleMaintenance,
         stopping: StopSignal, logger: Logger
     ) {
         self.files = files
@@ -53,14 +53,15 @@ package struct CentreMember {
     /// Returns the listener for other nodes. Throws if this node must not serve, or cannot listen.
     ///
     /// - Parameter answer: answers a query of another node; nil if this node cannot answer yet.
-    package func open(answer: @escaping @Sendable ([UInt8], Asker) async -> [UInt8]?) async throws -> Listener {
+    package func open(answer: @escaping @Sendable ([UInt8], ForwardingPeer) async -> [UInt8]?) async throws -> Listener
+    {
         do {
             try renewal.renewOwn()
         } catch {
             logger.error("the node's certificate cannot be renewed: \(error)")
         }
         try await rivals.askFormerVoters()
-        peers.begin(messages.peerTakers(answer: answer))
+        peers.begin(messages.peerHandlers(answer: answer))
         node.completeIndex()
         return try await listen()
     }
@@ -75,15 +76,15 @@ package struct CentreMember {
         group.addTask { await renewal.keepCertificates(listener) { try adoption.followAuthority() } }
         group.addTask { await peers.run { messages.ownState() } }
         group.addTask { await rivals.watchGroup() }
-        group.addTask { await repair.tendCopies() }
-        group.addTask { await bundles.tendBundles() }
-        group.addTask(executorPreference: BlockingThread.erasures) { await erasure.tendErasures() }
+        group.addTask { await repair.maintainSnapshots() }
+        group.addTask { await bundles.maintainBundles() }
+        group.addTask(executorPreference: BlockingThread.erasures) { await erasure.runErasures() }
         group.addTask {
             let place = CentreDirectoryTrust(directory: files.directory, configuration: files.configuration)
             do { try await place.keepTaking(logger) } catch { stopping.fail("\(error)") }
         }
         group.addTask {
-            await IndexKeeping(index: store.index, stopping: stopping) { () throws(StorageError) in
+            await IndexMaintenance(index: store.index, stopping: stopping) { () throws(StorageError) in
                 try store.refolding.step()
             }.run()
         }

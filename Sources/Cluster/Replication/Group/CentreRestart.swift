@@ -57,7 +57,7 @@ package final class CentreRestart: Sendable {
     }
 
     /// Installs the snapshot for which the node has stopped, if there is one. Call this after the store is closed.
-    package func installCopy(_ files: OpenedFiles) throws {
+    package func installStagedSnapshot(_ files: OpenedFiles) throws {
         if let write = install.withLock({ $0 }) {
             try staging.prepare(write, owner: files.owner)
             try staging.carryOutPlan()

@@ -19,12 +19,12 @@ package struct FollowerReads: Sendable {
 
     private let acts: CentreActs
     private let peers: Peers
-    private let lead: GroupLead
-    private let states: StateWatch
+    private let lead: GroupLeadership
+    private let states: DivergenceWatch
     private var node: CentreNode { acts.node }
     private var member: ReplicaID { peers.own.replica }
 
-    package init(acts: CentreActs, peers: Peers, lead: GroupLead, states: StateWatch) {
+    package init(acts: CentreActs, peers: Peers, lead: GroupLeadership, states: DivergenceWatch) {
         self.acts = acts
         self.peers = peers
         self.lead = lead
@@ -47,7 +47,7 @@ package struct FollowerReads: Sendable {
         while ContinuousClock.now < deadline {
             if await !lead.asksLeader() {
                 if await node.readable(.cards) != nil {
-                    try acts.requireLostActs()
+                    try acts.requireLostActsRestored()
                     return await body()
                 }
             } else if let leader, leader.level < .sixth {
@@ -131,9 +131,9 @@ package struct FollowerReads: Sendable {
     }
 
     private func confirm(minimum: UInt64) async throws -> ReadIndex? {
-        _ = try await acts.vouched(node.published.applied.number < minimum ? .journal : .cards)
+        _ = try await acts.confirmedReadIndex(node.published.applied.number < minimum ? .journal : .cards)
         // Only the leader knows whether a recovery has restored the lost restrictions and dismissals.
-        try acts.requireLostActs()
+        try acts.requireLostActsRestored()
         try acts.requireCurrentOfficers()
         // The contacts come first, so that the index covers each entry that they report as delivered.
         let (contacts, refused) = (node.published.contacts, try acts.refusedTerritories())

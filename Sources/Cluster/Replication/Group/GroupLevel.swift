@@ -12,12 +12,12 @@ package struct GroupLevel {
     package let levelInForce: LevelInForce
     let node: CentreNode
     let peers: Peers
-    let sender: CopySender
+    let sender: SnapshotSender
     let stopping: StopSignal
     let directory: NodeDirectory
 
     package init(
-        levelInForce: LevelInForce, node: CentreNode, peers: Peers, sender: CopySender, stopping: StopSignal,
+        levelInForce: LevelInForce, node: CentreNode, peers: Peers, sender: SnapshotSender, stopping: StopSignal,
         directory: NodeDirectory
     ) {
         self.directory = directory

@@ -18,9 +18,9 @@ package final class GroupMessages: Sendable {
     private let peers: Peers
     private let keys: CentreKeys
     private let addresses: GroupAddresses
-    private let sender: CopySender
-    private let receiver: CopyReceiver
-    private let states: StateWatch
+    private let sender: SnapshotSender
+    private let receiver: SnapshotReceiver
+    private let states: DivergenceWatch
     private let outside: OutsideNodes
     private let level: GroupLevel
     private let repair: StoreRepair
@@ -29,11 +29,11 @@ package final class GroupMessages: Sendable {
     private let stopping: StopSignal
     private let logger: Logger
     /// Snapshot that a leader offered; nil after the keys that belong to it have arrived.
-    private let offered = Mutex<(copy: StoreCopy, leader: ReplicaID)?>(nil)
+    private let offered = Mutex<(copy: StoreSnapshot, leader: ReplicaID)?>(nil)
 
     package init(
         files: OpenedFiles, own: OwnCertificate, store: CentreStore, node: CentreNode, peers: Peers, keys: CentreKeys,
-        addresses: GroupAddresses, sender: CopySender, receiver: CopyReceiver, states: StateWatch,
+        addresses: GroupAddresses, sender: SnapshotSender, receiver: SnapshotReceiver, states: DivergenceWatch,
         outside: OutsideNodes, level: GroupLevel, repair: StoreRepair, rivals: RivalCentres, restart: CentreRestart,
         stopping: StopSignal, logger: Logger
     ) {
@@ -57,7 +57,7 @@ package final class GroupMessages: Sendable {
     }
 
     /// - Parameter answer: answers a query of another node; nil if this node cannot answer yet.
-    func peerTakers(answer: @escaping @Sendable ([UInt8], Asker) async -> [UInt8]?) -> Peers.Handlers {
+    func peerHandlers(answer: @escaping @Sendable ([UInt8], ForwardingPeer) async -> [UInt8]?) -> Peers.Handlers {
         Peers.Handlers(
             raft: { self.take($0) },
             message: { self.take($0, from: $1) },
@@ -65,7 +65,7 @@ package final class GroupMessages: Sendable {
             clock: { self.node.give(.clockHeard($0, wallMilliseconds: $1)) },
             down: { self.node.give(.unreachable($0)) },
             question: { bytes, peer, name in
-                let asker = self.node.published.isMember(peer) ? Asker.centre(name) : .stranger(name)
+                let asker = self.node.published.isMember(peer) ? ForwardingPeer.centre(name) : .stranger(name)
                 return await answer(bytes, asker) ?? []
             },
             greeting: { self.level.refusal(of: $0, from: $1) }, level: store.levelInForce,
@@ -82,8 +82,8 @@ package final class GroupMessages: Sendable {
                 "keys of entries after \(append.previous.index) were destroyed; a Raft snapshot is needed")
         // The leader sends these entries again, because they are not acknowledged. By then the keys have arrived.
         case .append(let append) where keys.lacksSecret(append.entries): askForKeys(message.from)
-        case .askPreVote where outside.withholdsVotes, .preVote where outside.withholdsVotes,
-            .askVote where outside.withholdsVotes, .vote where outside.withholdsVotes:
+        case .requestPreVote where outside.withholdsVotes, .preVote where outside.withholdsVotes,
+            .requestVote where outside.withholdsVotes, .vote where outside.withholdsVotes:
             break
         case .snapshot(let head) where head.mark.index > node.published.applied && !receiver.holds(head):
             peers.refuse(message.from, "it refers to a Raft snapshot as of \(head.mark), which this node lacks")
@@ -111,7 +111,7 @@ package final class GroupMessages: Sendable {
                 let published = node.published
                 if published.standing?.role == .leader { node.give(periodic: .reachable(peer)) }
                 // Each input costs a turn, and most reports repeat the last one.
-                let obstacle = LeadObstacle(reportedIn: state)
+                let obstacle = LeadershipObstacle(reportedIn: state)
                 if published.standing?.role == .leader || published.leadObstacles[peer] != obstacle {
                     node.give(periodic: .reported(peer, obstacle, laggingAt: state.isLagging ? state.applied : nil))
                 }

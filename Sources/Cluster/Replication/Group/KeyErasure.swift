@@ -178,11 +178,11 @@ package struct KeyErasure {
     let node: CentreNode
     let peers: Peers
     let keys: CentreKeys
-    let sender: CopySender
+    let sender: SnapshotSender
     let logger: Logger
 
     package init(
-        store: CentreStore, node: CentreNode, peers: Peers, keys: CentreKeys, sender: CopySender, logger: Logger
+        store: CentreStore, node: CentreNode, peers: Peers, keys: CentreKeys, sender: SnapshotSender, logger: Logger
     ) {
         self.store = store
         self.node = node
@@ -199,8 +199,8 @@ package struct KeyErasure {
 
     /// Deletes the keys of destroyed data, and compacts the log through the destruction orders. A new member has no
     /// keys for the earlier entries, so it must start from a snapshot.
-    func tendErasures() async {
-        var cut = ErasureCut()
+    func runErasures() async {
+        var cut = ErasureCompaction()
         while !Task.isCancelled {
             do {
                 var erased = try keys.erased()
@@ -211,8 +211,8 @@ package struct KeyErasure {
                     logger.notice("deleted the keys of \(orders.count) destroyed blocks")
                 }
                 let act = erased.index
-                let isCopyInUse = sender.needsLog(before: act)
-                if cut.isDue(through: act, isCopyInUse: isCopyInUse, isApplied: isApplied(act), now: .now) {
+                let isSnapshotInUse = sender.needsLog(before: act)
+                if cut.isDue(through: act, isSnapshotInUse: isSnapshotInUse, isApplied: isApplied(act), now: .now) {
                     node.give(.cutLog(through: act))
                 }
                 if orders.count < CentreKeys.ordersAtOnce { try await Task.sleep(for: Self.erasurePause) }

@@ -45,17 +45,18 @@ package struct MembershipPlan {
         }
 
         /// Returns the target of a leadership transfer: `wanted`, or else the connected voter with the mildest
-        /// `LeadObstacle` and the longest log. A voter with a worse obstacle than the leader's is refused, because it
-        /// would transfer leadership back.
+        /// `LeadershipObstacle` and the longest log. A voter with a worse obstacle than the leader's is refused,
+        /// because it would transfer leadership back.
         package func successor(
             _ wanted: ReplicaID?, leader: ReplicaID, followers: [(id: ReplicaID, match: LogIndex)],
-            obstacles: [ReplicaID: LeadObstacle] = [:]
+            obstacles: [ReplicaID: LeadershipObstacle] = [:]
         ) throws(NodeError) -> ReplicaID {
             let list: Sentence = "`esep centre member list` shows which nodes are connected and how far each one is."
             guard let wanted else {
                 let ready = followers.filter { membership.voters.contains($0.id) && live.contains($0.id) }
                 let furthestFirst = ready.sorted { ($0.match, $1.id) > ($1.match, $0.id) }.map(\.id)
-                guard let best = furthestFirst.min(by: { LeadObstacle.isLess(obstacles[$0], than: obstacles[$1]) })
+                guard
+                    let best = furthestFirst.min(by: { LeadershipObstacle.isLess(obstacles[$0], than: obstacles[$1]) })
                 else {
                     throw NodeError(
                         .refused, "No other voter is connected, so no node can become leader.", remedy: list)
@@ -73,13 +74,13 @@ package struct MembershipPlan {
             guard live.contains(wanted) else {
                 throw NodeError(.refused, "\(name(wanted)) is not connected now.", remedy: list, field: "node")
             }
-            if let obstacle = obstacles[wanted], LeadObstacle.isLess(obstacles[leader], than: obstacle) {
+            if let obstacle = obstacles[wanted], LeadershipObstacle.isLess(obstacles[leader], than: obstacle) {
                 throw refusal(of: name(wanted), with: obstacle)
             }
             return wanted
         }
 
-        private func refusal(of name: String, with obstacle: LeadObstacle) -> NodeError {
+        private func refusal(of name: String, with obstacle: LeadershipObstacle) -> NodeError {
             let sentence: Sentence =
                 switch obstacle {
                 case .differentStore: "\(name) cannot become leader: its derived data differ from those of most voters."

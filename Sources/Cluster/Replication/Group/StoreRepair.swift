@@ -9,24 +9,24 @@ import Wire
 /// Compares the derived tables of all members, and repairs a diverged store.
 ///
 /// A member that differs from most voters installs a snapshot from the leader. A leader that differs first transfers
-/// leadership (`LeadHandover`). If no checksum has a majority, the correct state is unknown: no store is replaced, and
-/// an operator must investigate. The exception is an upgrade from below level 4. Voters that stopped at different
-/// entries then number persons differently. Each numbering is valid, and the leader's wins.
+/// leadership (`LeadershipHandover`). If no checksum has a majority, the correct state is unknown: no store is
+/// replaced, and an operator must investigate. The exception is an upgrade from below level 4. Voters that stopped at
+/// different entries then number persons differently. Each numbering is valid, and the leader's wins.
 package struct StoreRepair {
     let directory: NodeDirectory
     let store: CentreStore
     let node: CentreNode
     let peers: Peers
-    let sender: CopySender
-    let receiver: CopyReceiver
-    let states: StateWatch
+    let sender: SnapshotSender
+    let receiver: SnapshotReceiver
+    let states: DivergenceWatch
     let level: GroupLevel
     let restart: CentreRestart
     let logger: Logger
 
     package init(
-        directory: NodeDirectory, store: CentreStore, node: CentreNode, peers: Peers, sender: CopySender,
-        receiver: CopyReceiver, states: StateWatch, level: GroupLevel, restart: CentreRestart, logger: Logger
+        directory: NodeDirectory, store: CentreStore, node: CentreNode, peers: Peers, sender: SnapshotSender,
+        receiver: SnapshotReceiver, states: DivergenceWatch, level: GroupLevel, restart: CentreRestart, logger: Logger
     ) {
         self.directory = directory
         self.store = store
@@ -46,7 +46,7 @@ package struct StoreRepair {
     private static let pause: TimeInterval = 86_400
 
     /// Manages snapshots periodically. It has its own task, because the quorum may need a voter that awaits a snapshot.
-    func tendCopies() async {
+    func maintainSnapshots() async {
         while !Task.isCancelled {
             let published = node.published
             if published.standing?.role == .leader {
@@ -87,7 +87,7 @@ package struct StoreRepair {
         let (finding, isNew) = states.compare(among: membership.voters)
         if isNew, let finding { report(finding) }
         if isNew { node.give(.strays((finding?.members ?? []).filter(isStray))) }
-        if followsLeader(finding, published.standing?.role), !hasRenewedStore, states.beginWanting() {
+        if needsLeaderSnapshot(finding, published.standing?.role), !hasRenewedStore, states.markSnapshotNeeded() {
             node.give(.awaitsCopy)
         }
         guard states.wantsCopy, published.standing?.role != .leader, let head = receiver.head,
@@ -101,7 +101,7 @@ package struct StoreRepair {
     }
 
     /// True if this node must install a snapshot from the leader.
-    private func followsLeader(_ finding: StateComparison.Finding?, _ role: Replica.RoleStatus.Role?) -> Bool {
+    private func needsLeaderSnapshot(_ finding: StateComparison.Finding?, _ role: Replica.RoleStatus.Role?) -> Bool {
         if case .disputed? = finding { store.isUpgraded && role == .follower } else { isStray(replica) }
     }
 
@@ -131,7 +131,7 @@ package struct StoreRepair {
                 "the registers and other derived data of \(name) differ from those of most voters at log entry \(index)"
             return member == replica && hasRenewedStore
                 ? "\(what), and a new Raft snapshot did not help: replace it by a new node "
-                    + "(esep centre member replace \(name) \(Replacement(former: name, address: "").name))"
+                    + "(esep centre member replace \(name) \(NodeReplacementCommands(former: name, address: "").name))"
                 : "\(what): it will repair itself from a Raft snapshot"
         case .disputed(let members, let index):
             let names = members.map(name).joined(separator: " and ")

@@ -25,7 +25,7 @@ extension CentreLink {
         /// This node has changed its certificate or its level, and must greet again.
         case renewed
         /// Connecting by this route failed. There is no fault to show if this node itself is the cause.
-        case failed(LineFault?)
+        case failed(LinkFault?)
     }
 
     /// Time limit for the first message after the greeting.
@@ -47,7 +47,7 @@ extension CentreLink {
             return nil
         case .renewed: return .renewed
         case .follows(let map):
-            faults.note(address, LineFault(cause: .notLeader, reason: "the node there does not lead the centre"))
+            faults.note(address, LinkFault(cause: .notLeader, reason: "the node there does not lead the centre"))
             tickets[address] = map.relayTicket
             return .follows(leader: map.addresses.first, relays: map.relayTicket.count == Relays.ticketBytes)
         case .failed(var fault):
@@ -62,16 +62,16 @@ extension CentreLink {
 
     private func answer(to call: DialPlan.Call, ticket: [UInt8]?) async -> Answer {
         guard let (host, port) = HostAndPort.parse(call.route.address) else {
-            return .failed(LineFault(cause: .unknownHost, reason: "it does not have the form HOST:PORT"))
+            return .failed(LinkFault(cause: .unknownHost, reason: "it does not have the form HOST:PORT"))
         }
         let connection: Transport.Connection
         do throws(TransportError) {
-            connection = try await connect(host, port, ticket: ticket, isHurried: call.isHurried)
-        } catch .refused where call.isHurried {
+            connection = try await connect(host, port, ticket: ticket, hasShortTimeout: call.hasShortTimeout)
+        } catch .refused where call.hasShortTimeout {
             // A second without a handshake says nothing about the program there.
-            return .failed(LineFault(cause: .noAnswer, reason: "there is no answer"))
+            return .failed(LinkFault(cause: .noAnswer, reason: "there is no answer"))
         } catch {
-            return .failed(LineFault(error))
+            return .failed(LinkFault(error))
         }
         let answer = await read(connection, at: ticket == nil ? call.route.address : "")
         if case .leads = answer { return answer }
@@ -80,11 +80,11 @@ extension CentreLink {
     }
 
     func connect(
-        _ host: String, _ port: Int, ticket: [UInt8]? = nil, isHurried: Bool = false
+        _ host: String, _ port: Int, ticket: [UInt8]? = nil, hasShortTimeout: Bool = false
     ) async throws(TransportError) -> Transport.Connection {
         var configuration = Configuration(level: level.highest)
         configuration.connectMilliseconds = 2_000
-        if isHurried {
+        if hasShortTimeout {
             let limit = Int64(UplinkLimits.hurriedMilliseconds)
             configuration.connectMilliseconds = limit
             configuration.handshakeMilliseconds = limit
@@ -109,7 +109,7 @@ extension CentreLink {
 
     private func read(_ connection: Transport.Connection, at address: String) async -> Answer {
         if connection.peer == nil, let lapsed = connection.certificate, lapsed.name.role == .centre {
-            return .failed(LineFault(cause: .clock, reason: takeTime(of: lapsed, connection.greeting)))
+            return .failed(LinkFault(cause: .clock, reason: takeTime(of: lapsed, connection.greeting)))
         }
         guard connection.peer?.role == .centre else { return .stranger("a node of a territory answers there") }
         var messages = connection.messages.makeAsyncIterator()
@@ -122,13 +122,13 @@ extension CentreLink {
             defer { limit.cancel() }
             first = try await messages.next()
         } catch {
-            return .failed(LineFault(error))
+            return .failed(LinkFault(error))
         }
         switch first {
         case .certificate(let next): return install(next) ? .renewed : .failed(nil)
         case .peer(.keys(_, let copy)): return follow(copy) ? .renewed : .failed(nil)
         case .uplink(.refused(let refusal)):
-            return .failed(LineFault(cause: .rejected, reason: "the centre refuses this node: \(refusal.reason)"))
+            return .failed(LinkFault(cause: .rejected, reason: "the centre refuses this node: \(refusal.reason)"))
         case .centre(let map):
             return await judge(map, Line(address: address, connection: connection, messages: messages))
         default: return .stranger("the node there did not send the list of the centre's nodes")
@@ -148,7 +148,7 @@ extension CentreLink {
         guard map.isLeader else { return .follows(map) }
         let greeting = line.connection.greeting
         if let refusal = greeting.refusalOfCentre(by: level.current, release: Release.software) {
-            return .failed(LineFault(cause: .rejected, reason: refusal))
+            return .failed(LinkFault(cause: .rejected, reason: refusal))
         }
         let wasHeld = endsHold(by: greeting.decidedLevel)
         raiseLevel(to: greeting.groupLevel)
@@ -162,12 +162,13 @@ extension CentreLink {
     private func takeTime(of lapsed: PeerCertificate, _ greeting: Greeting) -> String {
         // An older release sends no time.
         if greeting.wallMilliseconds > 0 { node.give(.clockHeard(wallMilliseconds: greeting.wallMilliseconds)) }
-        return LapsedCentre(lapsed.name.name, lapsed.life, centreMilliseconds: greeting.wallMilliseconds).sentence
+        return InvalidCentreCertificate(lapsed.name.name, lapsed.life, centreMilliseconds: greeting.wallMilliseconds)
+            .sentence
     }
 }
 
 extension CentreLink.Answer {
     fileprivate static func stranger(_ reason: String) -> Self {
-        .failed(LineFault(cause: .notOfCentre, reason: reason))
+        .failed(LinkFault(cause: .notOfCentre, reason: reason))
     }
 }

@@ -19,7 +19,7 @@ package struct CentreLink: Sendable {
     let certificate: OwnCertificate
     package let credentials: ReceivedCredentials
     package let addresses: CentreAddresses
-    package let faults: LineFaults
+    package let faults: LinkFaults
     let level: LevelInForce
     package let reporting: NodeReporting
     let reseating: TerritoryReseating
@@ -27,7 +27,7 @@ package struct CentreLink: Sendable {
 
     package init(
         node: TerritoryNode, certificate: OwnCertificate, credentials: ReceivedCredentials, addresses: CentreAddresses,
-        faults: LineFaults, level: LevelInForce, reporting: NodeReporting, reseating: TerritoryReseating, logger: Logger
+        faults: LinkFaults, level: LevelInForce, reporting: NodeReporting, reseating: TerritoryReseating, logger: Logger
     ) {
         self.node = node
         self.certificate = certificate
@@ -133,10 +133,10 @@ package struct CentreLink: Sendable {
         switch message {
         case .welcome: faults.clearAll()
         case .refused(let refusal) where refusal.code == .badBatch:
-            faults.note(address, LineFault(cause: .rejected, reason: "the centre refuses this log: \(refusal.reason)"))
+            faults.note(address, LinkFault(cause: .rejected, reason: "the centre refuses this log: \(refusal.reason)"))
         case .refused(let refusal) where refusal.code.isLasting || refusal.reason == Rollback.reason:
             faults.note(
-                address, LineFault(cause: .rejected, reason: "the centre refuses this node: \(refusal.reason)"))
+                address, LinkFault(cause: .rejected, reason: "the centre refuses this node: \(refusal.reason)"))
         default: return
         }
     }

@@ -25,7 +25,7 @@ package struct Joining {
     let keys: CentreKeys
     let addresses: GroupAddresses
     let epochs: BundleEpochs
-    let lead: GroupLead
+    let lead: GroupLeadership
     let logger: Logger
     /// Names of the CA for HTTPS, which a new member inherits.
     let webAuthorityNames: [String]
@@ -41,7 +41,7 @@ package struct Joining {
     package init(
         files: OpenedFiles, own: OwnCertificate, authority: Authority, store: CentreStore, node: CentreNode,
         acts: CentreActs, peers: Peers, keys: CentreKeys, addresses: GroupAddresses, epochs: BundleEpochs,
-        lead: GroupLead, logger: Logger, webAuthorityNames: [String],
+        lead: GroupLeadership, logger: Logger, webAuthorityNames: [String],
         requireIssuer: @escaping @Sendable (StoredToken, _ hash: [UInt8]) throws -> Void,
         nodesOfTerritory: @escaping @Sendable (String) throws -> (all: [String], connected: [String]),
         spreadSeed: @escaping @Sendable (Secret, _ hash: [UInt8]) async throws -> SeedName?,
@@ -340,7 +340,7 @@ package struct Joining {
     private func nameTaken(_ request: JoinRequest, _ names: Set<String>, _ member: CentreStore.StoredMember?) -> String
     {
         let isVoter = member.map { node.published.membership?.isVoter($0.replica) ?? false } ?? true
-        let replacement = Replacement(
+        let replacement = NodeReplacementCommands(
             former: request.name, isVoter: isVoter, address: request.address, taken: names)
         return "the centre already has a node called \(request.name). If that node is lost, join under another name, "
             + "with this token or a new one, and replace the lost node:\n\(replacement.commands)"

@@ -164,7 +164,7 @@ package final class PartnerLink: Sendable {
             guard isDialled else { return refusals.note(connection.peer?.name ?? "a stranger", reason) }
             return node.give(.partner(.callFailed(reason)))
         }
-        let session = node.partnerLines.add(connection)
+        let session = node.partnerConnections.add(connection)
         let both = min(level.current, connection.greeting.level)
         node.give(.partner(.up(session, key: connection.certificate?.keyDigest, isDialled: isDialled, level: both)))
         do throws(TransportError) {
@@ -177,7 +177,7 @@ package final class PartnerLink: Sendable {
             if error.isBadInput { refusals.note(connection.peer?.name ?? "", "\(error)") }
         }
         connection.close("the session has ended")
-        node.partnerLines.remove(session)
+        node.partnerConnections.remove(session)
         node.give(.partner(.down(session)))
     }
 }

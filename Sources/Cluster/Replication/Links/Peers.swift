@@ -63,7 +63,7 @@ package final class Peers: Sendable {
     private let certificate: OwnCertificate
     private let logger: Logger
     private let refusals: RefusalLog
-    private let faults: LineFaults
+    private let faults: LinkFaults
     private let state: Mutex<PeerTable>
     private let questions = Replies<[UInt8]?>()
 
@@ -72,7 +72,7 @@ package final class Peers: Sendable {
         self.certificate = certificate
         self.logger = logger
         refusals = RefusalLog(logger: logger)
-        faults = LineFaults(logger: logger)
+        faults = LinkFaults(logger: logger)
         state = Mutex(PeerTable(firstAddresses: firstAddresses.filter { $0 != own.address }))
     }
 
@@ -246,18 +246,18 @@ package final class Peers: Sendable {
             guard let peer = connection.peer, let replica = peer.replica, replica != own.replica else {
                 connection.close("not another node of the centre")
                 let reason = "the program at this address is not another node of the centre"
-                faults.note(address, LineFault(cause: .notOfCentre, reason: reason))
+                faults.note(address, LinkFault(cause: .notOfCentre, reason: reason))
                 return await pause()
             }
             if isOfLaterAuthority(connection) {
                 let reason =
                     "it has a later authority and refuses this node's certificate. If this lasts, this node has missed "
                     + "`esep centre member rekey`: join a new node, then `esep centre member replace`"
-                faults.note(address, node: peer.name, LineFault(cause: .rejected, reason: reason))
+                faults.note(address, node: peer.name, LinkFault(cause: .rejected, reason: reason))
             }
             await serve(connection, replica, name: peer.name)
         } catch {
-            faults.note(address, node: state.withLock { $0.name(at: address) }, LineFault(error))
+            faults.note(address, node: state.withLock { $0.name(at: address) }, LinkFault(error))
         }
         await pause()
     }
@@ -284,7 +284,7 @@ package final class Peers: Sendable {
         }
         guard hasCopy || hasOlderFiles else { return nil }
         let name = name(of: replica) ?? "number \(replica)"
-        let new = Replacement(former: name, address: "").name
+        let new = NodeReplacementCommands(former: name, address: "").name
         guard hasCopy else {
             return "\(name) runs on older files than before, for example on the restored image of its machine, and its "
                 + "messages are refused: stop it and replace it by a new node "

@@ -6,7 +6,7 @@ import Transport
 final class RefusalLog: Sendable {
     private struct State {
         var total: UInt64 = 0
-        var pauses = RefusalPauses()
+        var pauses = RefusalThrottle()
     }
 
     private let state = Mutex(State())
@@ -30,7 +30,7 @@ final class RefusalLog: Sendable {
 }
 
 /// Reasons that were logged within the last minute. The caller passes the time.
-struct RefusalPauses {
+struct RefusalThrottle {
     private static let pause = Duration.seconds(60)
     /// Maximum number of remembered senders. All further senders count as one.
     private static let sendersMost = 1_024

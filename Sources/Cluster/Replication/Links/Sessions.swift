@@ -27,7 +27,7 @@ package struct Sessions {
     /// Notes that a node uses a certificate of the present CA.
     let noteRenewal: @Sendable (PeerCertificate) -> Void
     /// Returns the bandwidth cap of a territory's connection; nil if it has none.
-    let lineCap: @Sendable (_ territory: String) -> LineCap?
+    let lineCap: @Sendable (_ territory: String) -> BandwidthCap?
     /// Stores a territory's report about its node. Returns false for any other message.
     let takeReport: @Sendable (Message, CentrePeer, Greeting) -> Bool
 
@@ -35,7 +35,7 @@ package struct Sessions {
         law: LawInForce, levelInForce: LevelInForce, node: CentreNode, peers: Peers, addresses: GroupAddresses,
         renewal: CertificateRenewal, rivals: RivalCentres, rollbacks: RollbackWatch, joining: Joining, logger: Logger,
         noteRenewal: @escaping @Sendable (PeerCertificate) -> Void,
-        lineCap: @escaping @Sendable (_ territory: String) -> LineCap?,
+        lineCap: @escaping @Sendable (_ territory: String) -> BandwidthCap?,
         takeReport: @escaping @Sendable (Message, CentrePeer, Greeting) -> Bool
     ) {
         self.law = law

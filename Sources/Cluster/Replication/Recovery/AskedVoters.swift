@@ -21,7 +21,7 @@ package struct AskedVoters: Codable, Sendable, Equatable {
     package var answers: [Answer] = []
 
     /// Returns why a node must not be recovered, with the right next step. Nil if no quorum answered.
-    package func refusal(of node: NodeRemains) -> NodeError? {
+    package func refusal(of node: StoppedNodeSummary) -> NodeError? {
         guard let centre = node.centre else { return nil }
         if let copy = answers.first(where: { $0.number == UInt64(node.number) }) {
             return NodeError(
@@ -76,7 +76,7 @@ extension AskedVoters {
     /// Returns what the operator must know about the voters whose files are not in the plan.
     ///
     /// - Parameter examined: numbers of the nodes whose files are in the plan.
-    func warnings(_ centre: NodeRemains.Centre, examined: Set<UInt64>) -> [String] {
+    func warnings(_ centre: StoppedNodeSummary.Centre, examined: Set<UInt64>) -> [String] {
         let running = answers.filter { $0.generation == centre.generation && !examined.contains($0.number) }
         var warnings = running.map {
             "\($0.name) runs at \($0.address) without a quorum, and its log ends at entry \($0.last): stop it, and add "
@@ -94,13 +94,13 @@ extension AskedVoters {
     }
 
     /// Returns the names of the voters that did not answer and whose files are not in the plan.
-    func silent(_ centre: NodeRemains.Centre, examined: Set<UInt64>) -> [String] {
+    func silent(_ centre: StoppedNodeSummary.Centre, examined: Set<UInt64>) -> [String] {
         Set(centre.voters + centre.outgoing).subtracting(examined).subtracting(answers.map(\.number)).sorted()
             .map(centre.name)
     }
 }
 
-extension NodeRemains.Centre {
+extension StoppedNodeSummary.Centre {
     func name(of number: UInt64) -> String { members?.first { $0.number == number }?.name ?? "number \(number)" }
 
     /// Returns true if these nodes are a majority of the voters and, during a joint change, of the outgoing ones.

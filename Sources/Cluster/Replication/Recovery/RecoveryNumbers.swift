@@ -17,7 +17,7 @@ struct RecoveryNumbers: Equatable {
     private static let plenty: UInt32 = 1 << 22
 
     /// - Parameter own: node from which the centre continues.
-    init(_ all: [NodeRemains], own: NodeRemains.Centre, wallMilliseconds: UInt64) {
+    init(_ all: [StoppedNodeSummary], own: StoppedNodeSummary.Centre, wallMilliseconds: UInt64) {
         let centres = all.compactMap(\.centre)
         generation = 1 + (centres.map(\.generation) + all.compactMap(\.territory?.generation)).reduce(0, max)
         // Each entry of the centre that is not applied yet may assign a number to a new seat.

@@ -6,7 +6,7 @@ package struct RecoveryOptions: Sendable {
     /// Directories on this machine, of stopped nodes of the centre and of territories.
     package var directories: [String]
     /// Summaries of nodes on other machines.
-    package var summaries: [NodeRemains]
+    package var summaries: [StoppedNodeSummary]
     /// Name or number of the node to continue from, even if another node has more entries. Nil: the node with the
     /// newest log.
     package var going: String?
@@ -17,7 +17,7 @@ package struct RecoveryOptions: Sendable {
     package var leftOut: UInt64?
 
     package init(
-        directories: [String], summaries: [NodeRemains], going: String?, secretFile: String?, isWhole: Bool
+        directories: [String], summaries: [StoppedNodeSummary], going: String?, secretFile: String?, isWhole: Bool
     ) {
         self.directories = directories
         self.summaries = summaries
@@ -32,9 +32,9 @@ package struct RecoveryAnswer: Codable, Sendable, Equatable {
     /// Nil if only territories were examined: a plan needs a node of the centre.
     package var plan: RecoveryPlan?
     /// Summary of each examined node. Can be carried to the machine of another node.
-    package var remains: [NodeRemains]
+    package var remains: [StoppedNodeSummary]
 
-    package init(plan: RecoveryPlan? = nil, remains: [NodeRemains]) {
+    package init(plan: RecoveryPlan? = nil, remains: [StoppedNodeSummary]) {
         self.plan = plan
         self.remains = remains
     }
@@ -68,7 +68,7 @@ package struct RecoveryOrder: Codable, Sendable, Equatable {
     /// True once the second step has started. The node does not start until that step is complete.
     package var isBegun: Bool
     /// Entry that the recovery replaces with an audit log entry; nil if all entries stay.
-    package var leftOut: LeftOutEntry?
+    package var leftOut: SkippedRaftEntry?
 
     package var leftOutText: String? { leftOut.map { "entry \($0.index) (\($0.what))" } }
 

@@ -72,7 +72,7 @@ package struct RecoveryPlan: Codable, Sendable, Equatable {
         /// Number of these entries that the centre had already acknowledged.
         package var told: UInt64
         /// Entries that the territory's summary lists, with the confirmed numbers that it received.
-        package var entries: [NodeRemains.Entry]
+        package var entries: [StoppedNodeSummary.Entry]
     }
 
     /// Node from which the centre continues.
@@ -97,7 +97,7 @@ extension RecoveryPlan {
     /// - asked: Answers of running voters. Nil if none could be asked.
     /// - wallMilliseconds: Time of the recovery. Only copied files need it.
     package init(
-        _ all: [NodeRemains], going named: String? = nil, differences: [String] = [], asked: AskedVoters? = nil,
+        _ all: [StoppedNodeSummary], going named: String? = nil, differences: [String] = [], asked: AskedVoters? = nil,
         wallMilliseconds: UInt64 = 0
     ) throws(NodeError) {
         let centres = try Self.centres(all)
@@ -126,7 +126,7 @@ extension RecoveryPlan {
         term = 1 + (centres.compactMap { $0.centre?.term }.max() ?? 0)
     }
 
-    private static func centres(_ all: [NodeRemains]) throws(NodeError) -> [NodeRemains] {
+    private static func centres(_ all: [StoppedNodeSummary]) throws(NodeError) -> [StoppedNodeSummary] {
         let centres = all.filter { $0.centre != nil }
         guard !centres.isEmpty else { throw .noRemains }
         for other in all where other.cluster != centres[0].cluster {
@@ -147,7 +147,9 @@ extension RecoveryPlan {
 
     /// Chooses the node with the latest generation, then the latest last term, then the longest log, as Raft does for
     /// votes. The applied index decides between equal logs.
-    private static func choice(_ centres: [NodeRemains], _ named: String?) throws(NodeError) -> NodeRemains {
+    private static func choice(_ centres: [StoppedNodeSummary], _ named: String?) throws(NodeError)
+        -> StoppedNodeSummary
+    {
         if let named {
             guard let node = centres.first(where: { $0.name == named || "\($0.number)" == named }) else {
                 throw NodeError(
@@ -156,7 +158,7 @@ extension RecoveryPlan {
             }
             return node
         }
-        func rank(_ node: NodeRemains) -> [UInt64] {
+        func rank(_ node: StoppedNodeSummary) -> [UInt64] {
             guard let centre = node.centre else { return [] }
             return [UInt64(centre.generation), centre.lastTerm, centre.last, centre.applied]
         }
@@ -169,7 +171,7 @@ extension RecoveryPlan {
         return best
     }
 
-    private static func lost(_ other: NodeRemains, beside own: NodeRemains.Centre) -> [Lost] {
+    private static func lost(_ other: StoppedNodeSummary, beside own: StoppedNodeSummary.Centre) -> [Lost] {
         guard let centre = other.centre else { return [] }
         let common = own.common(with: centre)
         return centre.tail.filter { $0.index > common && !$0.isEmpty }.map { line in
@@ -180,7 +182,8 @@ extension RecoveryPlan {
     }
 
     private static func warnings(
-        _ all: [NodeRemains], chosen: NodeRemains, own: NodeRemains.Centre, others: [NodeRemains]
+        _ all: [StoppedNodeSummary], chosen: StoppedNodeSummary, own: StoppedNodeSummary.Centre,
+        others: [StoppedNodeSummary]
     ) -> [String] {
         var warnings: [String] = []
         let missing = Set(own.voters + own.outgoing).subtracting((others + [chosen]).map { UInt64($0.number) }).sorted()
@@ -246,7 +249,7 @@ extension RecoveryPlan {
 }
 
 extension RecoveryPlan.Node {
-    fileprivate init?(_ node: NodeRemains) {
+    fileprivate init?(_ node: StoppedNodeSummary) {
         guard let centre = node.centre else { return nil }
         self.init(
             name: node.name, number: node.number, generation: centre.generation, lastTerm: centre.lastTerm,
@@ -258,7 +261,7 @@ extension RecoveryPlan.Node {
 }
 
 extension RecoveryPlan.Quorum {
-    fileprivate init(_ own: NodeRemains.Centre, here: Set<UInt64>) {
+    fileprivate init(_ own: StoppedNodeSummary.Centre, here: Set<UInt64>) {
         self.init(
             voters: own.voters, here: own.voters.count(where: here.contains), needed: own.voters.count / 2 + 1,
             stands: own.hasQuorum(here))
@@ -266,7 +269,7 @@ extension RecoveryPlan.Quorum {
 }
 
 extension RecoveryPlan.Again {
-    fileprivate init?(_ node: NodeRemains, _ own: NodeRemains.Centre) {
+    fileprivate init?(_ node: StoppedNodeSummary, _ own: StoppedNodeSummary.Centre) {
         guard let territory = node.territory,
             let seat = own.authors.first(where: { $0.number == node.number && $0.place == node.place })
         else { return nil }
@@ -278,11 +281,11 @@ extension RecoveryPlan.Again {
     }
 }
 
-extension NodeRemains {
+extension StoppedNodeSummary {
     fileprivate var canVote: Bool { centre?.isCopied != true && centre?.damage == nil }
 }
 
-extension NodeRemains.Centre {
+extension StoppedNodeSummary.Centre {
     fileprivate func ranks(below other: Self) -> Bool { (lastTerm, last) < (other.lastTerm, other.last) }
 
     /// Returns the term of an entry; nil before the base, where all entries are committed.

@@ -65,7 +65,7 @@ package struct RivalCentres {
                 let isEarly = judgement < Self.patience
                 switch try evidence(at: state.recoveredMilliseconds, isEarly: isEarly).verdict {
                 case .giveWay:
-                    return endForGood(
+                    return stopPermanently(
                         """
                         The centre lost its quorum and was recovered from \(state.name), number \(state.replica), \
                         without this node. Entries that only this node held are given up.
@@ -118,8 +118,8 @@ package struct RivalCentres {
         let own = files.configuration.name
         switch refusal.code {
         case .removed where !hasQuorum:
-            endForGood(AskedVoters.removed(own, at: refusal.milliseconds))
-        case .voidRecovery where addresses.generation > 0: endForGood(Self.voidRecovery(own, name))
+            stopPermanently(AskedVoters.removed(own, at: refusal.milliseconds))
+        case .voidRecovery where addresses.generation > 0: stopPermanently(Self.voidRecovery(own, name))
         case .rivalQuorum where addresses.generation > 0:
             outside.end(because: "\(NodeError.rivalQuorum(own, name))")
             stopping.stop()
@@ -135,7 +135,7 @@ package struct RivalCentres {
     }
 
     /// Stops this node gracefully. It never starts again in this directory.
-    private func endForGood(_ sentence: Sentence) {
+    private func stopPermanently(_ sentence: Sentence) {
         do throws(StorageError) {
             try SmallFile.replace(files.directory.givenUp, with: Array(sentence.text.utf8))
         } catch {
@@ -218,11 +218,12 @@ package struct RivalCentres {
         for reply in await inquiry.ask(former.map(\.address)) where reply.answer.generation < recovery.generation {
             switch reply.refusal?.code {
             case .voidRecovery:
-                endForGood(Self.voidRecovery(name, reply.answer.name))
+                stopPermanently(Self.voidRecovery(name, reply.answer.name))
                 throw NodeError(.refused, Self.voidRecovery(name, reply.answer.name), remedy: EndMark.remedy)
             case .rivalQuorum: throw .rivalQuorum(name, reply.answer.name)
             // An earlier release sends no verdict.
-            case nil where !reply.isTold && reply.answer.leader != nil: throw .rivalQuorum(name, reply.answer.name)
+            case nil where !reply.wasSentState && reply.answer.leader != nil:
+                throw .rivalQuorum(name, reply.answer.name)
             case .removed, nil: continue
             }
         }

@@ -20,7 +20,7 @@ package struct VoterInquiry: Sendable {
         var answer: AskedVoters.Answer
         /// True if `state` was sent to the node. Releases below level 4 do not get it: they would yield even with a
         /// quorum.
-        var isTold: Bool
+        var wasSentState: Bool
         var refusal: PeerRefusal?
     }
 
@@ -57,9 +57,9 @@ package struct VoterInquiry: Sendable {
         } catch {
             return nil
         }
-        let isTold = state != nil && connection.greeting.programLevel >= .fourth
+        let wasSentState = state != nil && connection.greeting.programLevel >= .fourth
         let limit = Task {
-            try await Task.sleep(for: isTold ? Self.judgementTime : Self.patience)
+            try await Task.sleep(for: wasSentState ? Self.judgementTime : Self.patience)
             connection.close("the answer took too long")
         }
         defer {
@@ -70,19 +70,19 @@ package struct VoterInquiry: Sendable {
         var reply = Reply(
             answer: AskedVoters.Answer(
                 name: peer.name, number: replica.number, address: address, last: connection.greeting.logEnd),
-            isTold: isTold)
-        if isTold, let state { connection.post(.peer(.state(state)), .control) }
+            wasSentState: wasSentState)
+        if wasSentState, let state { connection.post(.peer(.state(state)), .control) }
         var messages = connection.messages.makeAsyncIterator()
         while let message = try? await messages.next() {
             switch message {
             case .peer(.refused(let refusal)):
                 reply.refusal = refusal
                 if refusal.code == .removed { reply.answer.removed = refusal.milliseconds }
-                if isTold { return reply }
+                if wasSentState { return reply }
             case .peer(.state(let state)):
                 reply.answer.generation = state.generation
                 reply.answer.leader = state.leader?.number
-                if !isTold { return reply }
+                if !wasSentState { return reply }
             default: break
             }
         }
@@ -93,7 +93,7 @@ package struct VoterInquiry: Sendable {
 extension VoterInquiry {
     /// Asks all addresses of the centre that a stopped node knows, its own included: a copy of the node may run there.
     /// Returns nil if the node's configuration cannot be read.
-    package static func ask(as node: NodeRemains, _ identity: Transport.Identity) async -> AskedVoters? {
+    package static func ask(as node: StoppedNodeSummary, _ identity: Transport.Identity) async -> AskedVoters? {
         guard let centre = node.centre,
             let configuration = try? NodeConfiguration.load(NodeDirectory(node.directory))
         else { return nil }

@@ -55,7 +55,7 @@ final class Applier: Sendable {
     /// effect is durable when the call returns.
     private let plant: @Sendable (AuthorNumber) throws(StorageError) -> Void
     private let state = Mutex(State())
-    private let queue = DispatchQueue(label: "esep.centre.apply", qos: BulkWork.priority)
+    private let queue = DispatchQueue(label: "esep.centre.apply", qos: BackgroundPriority.priority)
 
     init(
         store: CentreStore, log: RaftStore, lane: PreparationLane, logger: Logger,
@@ -118,7 +118,7 @@ final class Applier: Sendable {
     }
 
     /// Returns true once for every 3 seconds in which the applier has worked without a result.
-    func takeStandstill() -> Bool {
+    func consumeStallSignal() -> Bool {
         state.withLock { state in
             guard state.isRunning, state.idleness.length >= .seconds(3) else { return false }
             state.idleness = Idleness()

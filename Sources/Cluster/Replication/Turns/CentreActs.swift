@@ -45,7 +45,7 @@ package struct CentreActs: Sendable {
 
     /// Returns an applied index from which an answer may be read. A leader has confirmed with a quorum that it still
     /// leads.
-    package func vouched(_ scope: ReadScope = .journal) async throws(NodeError) -> UInt64 {
+    package func confirmedReadIndex(_ scope: ReadScope = .journal) async throws(NodeError) -> UInt64 {
         if scope == .cards, let read = FollowerReads.current { return read.confirmed.index }
         guard let index = await node.readable(scope) else {
             throw NodeError(
@@ -64,13 +64,13 @@ package struct CentreActs: Sendable {
     package func leaderPosition() async throws(NodeError) -> (position: UInt64, term: Term?) {
         if let read = FollowerReads.current { return (read.confirmed.index, nil) }
         let published = node.published
-        guard let term = published.openTerm, !published.isRising else { return (try await vouched(), nil) }
+        guard let term = published.openTerm, !published.isRising else { return (try await confirmedReadIndex(), nil) }
         return (published.applied.number, term)
     }
 
     /// Throws if this node no longer leads in `term`. Call this after the commit of the audit log entry: otherwise a
     /// newer leader could have committed newer data before the read.
-    package func requireLead(in term: Term?) throws(NodeError) {
+    package func requireLeadership(in term: Term?) throws(NodeError) {
         guard let term, node.published.openTerm != term else { return }
         throw NodeError(
             .noLeader, "The centre's leader changed during the query, so there is no answer.",
@@ -93,8 +93,8 @@ package struct CentreActs: Sendable {
         if subjects.isEmpty, let read = FollowerReads.current {
             return try await read.reads.audit(action, at: position, terms: terms, caller)
         }
-        if !subjects.isEmpty || AccessEntry.searches.contains(action) { try requireLostActs() }
-        for group in LookPages.divide(subjects) {
+        if !subjects.isEmpty || AccessEntry.searches.contains(action) { try requireLostActsRestored() }
+        for group in AuditEntrySplit.divide(subjects) {
             var entries: [AccessEntry] = []
             for subjects in group {
                 entries.append(try access(action, subjects, at: position, terms: terms, caller))
@@ -104,7 +104,7 @@ package struct CentreActs: Sendable {
     }
 
     /// Throws while a reset or recovered centre does not know which data were destroyed after its last entry.
-    package func requireLostActs() throws(NodeError) {
+    package func requireLostActsRestored() throws(NodeError) {
         // The leader has checked this before it gave a read index.
         guard FollowerReads.current == nil else { return }
         guard try NodeError.translated(node.store.rollback()) == nil else { throw .rolledBack }
@@ -166,7 +166,7 @@ package struct CentreActs: Sendable {
         let sealed = try NodeError.translating { () throws(StorageError) in
             try drafters.using { drafter throws(StorageError) in try drafter.seal(notes, of: action) }
         }
-        let officer = JournalName(officer: caller.officer, territory: caller.territory)
+        let officer = AuditedOfficer(officer: caller.officer, territory: caller.territory)
         return AccessEntry(
             officer: officer.text, action: action, subjects: subjects.map(\.number), position: position,
             block: sealed.notes, terms: sealed.terms)

@@ -43,7 +43,7 @@ extension CentreNode {
         /// Reason why this node must not lead now; nil if its clock is trusted.
         package var clockFault: String?
         /// Obstacles to leading, of this node and of the connected ones.
-        package var leadObstacles: [ReplicaID: LeadObstacle] = [:]
+        package var leadObstacles: [ReplicaID: LeadershipObstacle] = [:]
         /// Milliseconds by which this node's clock is ahead of the other members'; nil if no other clock is known.
         package var clockAhead: Int64?
         /// The highest level that each connected node supports, and that of this node.

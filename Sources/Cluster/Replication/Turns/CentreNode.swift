@@ -16,7 +16,7 @@ import Wire
 ///
 /// The loop runs on one thread that may block. Each iteration (a *turn*) commits once and then releases its effects.
 /// The acknowledgements of the commit become input of the next turn. `Applier` applies committed entries concurrently.
-package actor CentreNode: TurnTaking {
+package actor CentreNode: EventLoopActor {
     package nonisolated let executor = TurnExecutor(label: "esep.centre.turns")
     package nonisolated var unownedExecutor: UnownedSerialExecutor { executor.asUnownedSerialExecutor() }
 
@@ -28,17 +28,17 @@ package actor CentreNode: TurnTaking {
     package nonisolated let mailbox = Mailbox<CentreInput>()
     nonisolated let store: CentreStore
     nonisolated let log: RaftStore
-    nonisolated let trials: ActTrials
+    nonisolated let trials: ProposalDryRuns
     package nonisolated let lines = OpenConnections()
     package nonisolated let watch = TurnWatch()
     package nonisolated let refusedLogs: RefusedLogs
     nonisolated let acts = Replies<[OwnOutcome]>()
     /// Replies to `look`: nil once the audit log entries are committed, otherwise the reason why they are not.
-    nonisolated let looks = Replies<OwnOutcome?>(first: CentreNode.firstLook)
-    static let firstLook: UInt64 = 1 << 60
+    nonisolated let looks = Replies<OwnOutcome?>(first: CentreNode.firstAuditTicket)
+    static let firstAuditTicket: UInt64 = 1 << 60
     nonisolated let reads = Replies<LogIndex?>(first: 1 << 63)
     nonisolated let changes = Replies<GroupOutcome>(first: 1 << 62)
-    nonisolated let carried = Replies<CarriedOutcome>(first: 1 << 61)
+    nonisolated let carried = Replies<BundledBatchOutcome>(first: 1 << 61)
     /// Answers in sessions without a connection, in which bundles request new seats. Nil if the session is closed.
     nonisolated let seatings = Replies<UplinkMessage?>(first: 1 << 60)
 
@@ -49,11 +49,11 @@ package actor CentreNode: TurnTaking {
     static let questionsWaiting = 1_024
 
     private nonisolated let publishing = Mutex(PublishedState())
-    /// State after the last turn. A leader whose event loop is stalled is not reported as leader (`Standstill`).
+    /// State after the last turn. A leader whose event loop is stalled is not reported as leader (`StallRule`).
     package nonisolated var published: PublishedState {
         var state = publishing.withLock { $0 }
         let (standstill, voters) = (watch.standstillMilliseconds, state.membership?.voters.count ?? 1)
-        state.standing = state.standing.map { Standstill.claim($0, standstill: standstill, voters: voters) }
+        state.standing = state.standing.map { StallRule.claim($0, standstill: standstill, voters: voters) }
         if state.standing?.role != .leader { state.openTerm = nil }
         return state
     }
@@ -63,7 +63,7 @@ package actor CentreNode: TurnTaking {
 
     /// Value of `awaitsLostActs`. Nil until it is needed: the entry about a recovery is applied after the start.
     package nonisolated let knownLostActs = Mutex<Bool?>(nil)
-    /// Number of returned decisions that the last finished `ReturnRound` has examined.
+    /// Number of returned decisions that the last finished `LostDecisionReplay` has examined.
     package nonisolated let examinedLostActs = Mutex(0)
     /// Lost decisions that have not come back as they were.
     package nonisolated let unrestored = Mutex<[UnrestoredDecision]>([])
@@ -71,9 +71,11 @@ package actor CentreNode: TurnTaking {
     private nonisolated let checkpoint = Mutex<[UInt8]>([])
 
     /// Responder to heartbeats while a turn waits for the disk, and the start of that wait. Nil outside such waits.
-    private nonisolated let pulse = Mutex<(pulse: Pulse, since: ContinuousClock.Instant)?>(nil)
-    /// Length of the waits in which `pulse` answers heartbeats. After a shorter wait the next turn answers soon enough.
-    /// A disk that hangs longer counts as dead, and the leader must notice that.
+    private nonisolated let heartbeatResponder = Mutex<
+        (heartbeatResponder: HeartbeatResponder, since: ContinuousClock.Instant)?
+    >(nil)
+    /// Length of the waits in which `heartbeatResponder` answers heartbeats. After a shorter wait the next turn answers
+    /// soon enough. A disk that hangs longer counts as dead, and the leader must notice that.
     private static let slowCommits = Duration.milliseconds(100)...Duration.seconds(5)
 
     private let lane: PreparationLane
@@ -97,7 +99,7 @@ package actor CentreNode: TurnTaking {
         self.role = role
         self.store = store
         self.log = log
-        trials = ActTrials(store: store)
+        trials = ProposalDryRuns(store: store)
         refusedLogs = RefusedLogs(path: NodeDirectory(directory).refusedLogs, logger: logger)
         let lane = PreparationLane(preparer)
         self.lane = lane
@@ -111,11 +113,12 @@ package actor CentreNode: TurnTaking {
         publishing.withLock { $0.last = role.replica.lastMark.index }
     }
 
-    /// Submits a message of another voter to the next turn. If the current turn waits for a slow disk, `pulse` also
-    /// answers a heartbeat at once. Otherwise the leader would consider this node dead.
+    /// Submits a message of another voter to the next turn. If the current turn waits for a slow disk,
+    /// `heartbeatResponder` also answers a heartbeat at once. Otherwise the leader would consider this node dead.
     nonisolated func hear(_ message: RaftMessage) {
-        if let (pulse, since) = pulse.withLock({ $0 }), Self.slowCommits.contains(.now - since),
-            let answer = pulse.answer(to: message)
+        if let (heartbeatResponder, since) = heartbeatResponder.withLock({ $0 }),
+            Self.slowCommits.contains(.now - since),
+            let answer = heartbeatResponder.answer(to: message)
         {
             duties.send(answer)
         }
@@ -177,7 +180,7 @@ package actor CentreNode: TurnTaking {
     }
 
     private func turn(_ inputs: [CentreInput]) {
-        let before = wayBack
+        let before = stateForUndo
         // Keep only the first of several waiting ticks. During a long turn this node reads no messages, so the silence
         // of the others must not expire a timeout.
         var hasTicked = false
@@ -188,23 +191,23 @@ package actor CentreNode: TurnTaking {
         let begun = ContinuousClock.now
         let moment = clock.moment
         let turn = role.step(inputs, moment: moment)
-        if let install = turn.persist.last(where: { $0.install != nil }) { return leaveForCopy(install) }
+        if let install = turn.persist.last(where: { $0.install != nil }) { return stopToInstallSnapshot(install) }
         for remark in turn.remarks { logger.warning("\(remark)") }
         for effect in turn.immediateEffects { perform(effect) }
         var committed: Duration?
         // If the applier hangs on the disk, the leader stops proposing, and its event loop would never notice the
         // fault. This forced commit makes the loop stall, too. If the applier is merely busy, it costs one sync.
-        let triesDisk = applier.takeStandstill()
+        let triesDisk = applier.consumeStallSignal()
         if !turn.storesNothing || triesDisk {
-            let own = role.replica.pulse.map { (pulse: $0, since: ContinuousClock.now) }
-            pulse.withLock { $0 = own }
-            defer { pulse.withLock { $0 = nil } }
+            let own = role.replica.heartbeatResponder.map { (heartbeatResponder: $0, since: ContinuousClock.now) }
+            heartbeatResponder.withLock { $0 = own }
+            defer { heartbeatResponder.withLock { $0 = nil } }
             let decided = ContinuousClock.now
             do throws(StorageError) {
                 try log.commit(turn.persist, seats: turn.seats, synced: turn.isDurable || triesDisk)
             } catch {
                 // The turn itself can have brought followers, by a won election or a first learner.
-                return fail(error, inputs: inputs, before: wayBack == nil ? nil : before)
+                return fail(error, inputs: inputs, before: stateForUndo == nil ? nil : before)
             }
             deferred = turn.persist.map { .stored($0.token) }
             committed = .now - decided
@@ -223,14 +226,14 @@ package actor CentreNode: TurnTaking {
         case .progress(let progress): give(.progress(progress))
         case .applied(let applied): give(.applied(applied))
         case .failedBatch(let failure): give(.applyFailed(failure))
-        case .failure(let error): failBeside(error)
+        case .failure(let error): failOutsideTurn(error)
         }
     }
 
     /// State that a turn restores if it finds the disk full; nil at a leader with followers. Such a leader may already
     /// have sent entries of the turn, and must not store others at the same index in the same term. Without this copy,
     /// turns change the role in place.
-    private var wayBack: Centre? { role.replica.followers.isEmpty ? role : nil }
+    private var stateForUndo: Centre? { role.replica.followers.isEmpty ? role : nil }
 
     private func publishState(_ moment: Moment) {
         publishing.withLock { state in
@@ -257,7 +260,7 @@ package actor CentreNode: TurnTaking {
 
     /// Stops the node so that a complete snapshot from the leader can replace its store. The Raft log restarts after
     /// the snapshot. `write` holds everything that this turn must persist.
-    private func leaveForCopy(_ write: LogWrite) {
+    private func stopToInstallSnapshot(_ write: LogWrite) {
         isHalted = true
         logger.notice("stopping: a Raft snapshot replaces the store of this node")
         closeReplies()
@@ -274,10 +277,10 @@ package actor CentreNode: TurnTaking {
     }
 
     /// Handles a failure outside the event loop. No turn is undone.
-    nonisolated func failBeside(_ error: StorageError) {
+    nonisolated func failOutsideTurn(_ error: StorageError) {
         // Reported at once, because after the last turn this node ignores failures.
         if case .failedSync = error { onFatal("\(error)") }
-        executor.run { self.assumeIsolated { $0.fail(error, inputs: [], before: $0.wayBack) } }
+        executor.run { self.assumeIsolated { $0.fail(error, inputs: [], before: $0.stateForUndo) } }
     }
 
     private func fail(_ error: StorageError, inputs: [CentreInput], before: Centre?) {
@@ -294,7 +297,7 @@ package actor CentreNode: TurnTaking {
         isFull = true
         publishing.withLock { $0.isWaitingForSpace = true }
         // After a failure outside the event loop, inputs from the last turn remain, such as its write acknowledgement.
-        deferred += inputs.filter(keepForSpace)
+        deferred += inputs.filter(refuseOrDeferUntilSpace)
         lines.closeAll(reason: Self.fullDisk)
         seatings.giveAll(nil)
         Task { await self.waitForSpace() }
@@ -324,12 +327,12 @@ package actor CentreNode: TurnTaking {
     /// later. The inputs of the failed turn wait for space.
     private func serveWithoutSpace() -> Bool {
         let inputs = mailbox.take(atMost: Self.inputsPerTurn)
-        deferred += inputs.filter(keepForSpace)
+        deferred += inputs.filter(refuseOrDeferUntilSpace)
         return !inputs.isEmpty
     }
 
     /// Refuses an input that cannot be done without space. True if the input waits for space instead.
-    private func keepForSpace(_ input: CentreInput) -> Bool {
+    private func refuseOrDeferUntilSpace(_ input: CentreInput) -> Bool {
         switch input {
         case .submit(let ticket, let given):
             let refusal = OwnOutcome.refused(code: OwnOutcome.diskFull, reason: Self.fullDisk)
@@ -344,7 +347,7 @@ package actor CentreNode: TurnTaking {
         case .carried(let ticket, _, _, _), .carriedReport(let ticket, _): carried.give(ticket.number, .notNow)
         default: break
         }
-        return role.takeWithoutSpace(input, at: clock.moment)
+        return role.handleWhileDiskFull(input, at: clock.moment)
     }
 
     // MARK: Effects, one line each. `Roles` has decided what to do.
@@ -353,7 +356,7 @@ package actor CentreNode: TurnTaking {
         switch effect {
         case .sendPeer(let message): duties.send(message)
         case .loadLog(let load):
-            readBeside { [log] _ throws(StorageError) in
+            readInBackground { [log] _ throws(StorageError) in
                 let entries = try log.entries(from: load.first, through: load.last, costLimit: load.costLimit)
                 return .loaded(to: load.to, entries: entries)
             }
@@ -363,7 +366,7 @@ package actor CentreNode: TurnTaking {
             refusedLogs.note(author, first: first, reason: reason, at: SystemClock.wallMilliseconds)
         case .readDownlink(let session, let territory, let first, let maximumBytes):
             let known = lines.level(of: session)
-            readBeside { [self] store throws(StorageError) in
+            readInBackground { [self] store throws(StorageError) in
                 var items = try store.downlink(of: territory, from: first, maximumBytes: maximumBytes)
                 // Items that an older release cannot read wait until the territory has a newer program.
                 if known < store.levelInForce.current { items = DownlinkItem.readable(items, at: known) }
@@ -373,7 +376,7 @@ package actor CentreNode: TurnTaking {
                 return .downlinkRead(session, first: first, items: items)
             }
         case .readDigest(let session, let author, let index):
-            readBeside { store throws(StorageError) in
+            readInBackground { store throws(StorageError) in
                 .digestRead(session, author: author, index: index, digest: try store.digest(of: author, at: index))
             }
         case .committed(let ticket): looks.give(ticket.number, nil)
@@ -391,7 +394,7 @@ package actor CentreNode: TurnTaking {
         case .reseat(let session, let peer, let reseat): duties.reseat(session, peer, reseat)
         case .certify(let author, let name, let key): _ = act([.certified(author, name: name, key: key)])
         case .readFormer(let session, let ask):
-            readBeside { store throws(StorageError) in .formerRead(session, try store.former(ask)) }
+            readInBackground { store throws(StorageError) in .formerRead(session, try store.former(ask)) }
         case .question(let session, let peer, let number, let bytes):
             questionInput.yield(NationalQuestion(session: session, peer: peer, number: number, bytes: bytes))
         case .close(let session, let reason):
@@ -421,18 +424,18 @@ package actor CentreNode: TurnTaking {
     }
 
     private func answer(_ ticket: Ticket, _ outcomes: [OwnOutcome]) {
-        guard ticket.number >= Self.firstLook else { return acts.give(ticket.number, outcomes) }
+        guard ticket.number >= Self.firstAuditTicket else { return acts.give(ticket.number, outcomes) }
         looks.give(ticket.number, outcomes.first { if case .recorded = $0 { false } else { true } })
     }
 
-    private func readBeside(
+    private func readInBackground(
         _ read: @escaping @Sendable (CentreStore) throws(StorageError) -> CentreInput
     ) {
         reading.async { [self, store] in
             do throws(StorageError) {
                 give(try read(store))
             } catch {
-                failBeside(error)
+                failOutsideTurn(error)
             }
         }
     }

@@ -20,7 +20,7 @@ final class PreparationLane: Sendable {
         var wanted: (mark: LogPosition, done: DispatchSemaphore)?
     }
 
-    private let queue = DispatchQueue(label: "esep.centre.prepare", qos: BulkWork.priority)
+    private let queue = DispatchQueue(label: "esep.centre.prepare", qos: BackgroundPriority.priority)
     private let preparer: Mutex<CentrePreparer>
     private let state = Mutex(State())
 

@@ -13,7 +13,7 @@ extension TerritoryNode {
     ///
     /// - Returns: a predicate that is true if an entry's number may be shown. If the wait fails, it is false for this
     ///   node's own entries that neither the centre nor a partner has acknowledged.
-    package nonisolated func showable() async throws(NodeError) -> @Sendable (LogAddress) -> Bool {
+    package nonisolated func replicatedEntryFilter() async throws(NodeError) -> @Sendable (LogAddress) -> Bool {
         guard store.formers.contains(where: { $0.kind != .continued }) else { return { _ in true } }
         let (ticket, reply) = recordings.open()
         give(.partner(.shows(Ticket(ticket), upTo: .max)))
@@ -25,8 +25,10 @@ extension TerritoryNode {
     }
 
     /// Throws if the number of one of these entries must be withheld because the entry is not yet replicated.
-    package nonisolated func requireShowable(_ entries: [LogAddress]) async throws(NodeError) {
-        guard entries.contains(where: { $0.author == seat.author }), try await !entries.allSatisfy(showable()) else {
+    package nonisolated func requireReplicated(_ entries: [LogAddress]) async throws(NodeError) {
+        guard entries.contains(where: { $0.author == seat.author }),
+            try await !entries.allSatisfy(replicatedEntryFilter())
+        else {
             return
         }
         throw NodeError(

@@ -18,7 +18,7 @@ import Wire
 ///
 /// The loop runs on one thread that may block. Each iteration (a *turn*) passes all waiting inputs to the role, commits
 /// once and then releases the other effects. This type contains no protocol logic.
-package actor TerritoryNode: TurnTaking {
+package actor TerritoryNode: EventLoopActor {
     package nonisolated let executor = TurnExecutor(label: "esep.territory.turns")
     package nonisolated var unownedExecutor: UnownedSerialExecutor { executor.asUnownedSerialExecutor() }
 
@@ -34,9 +34,9 @@ package actor TerritoryNode: TurnTaking {
     private let onCommit: @Sendable ([[AppendedEntry]], TerritoryState) -> Void
     private let storing: TerritoryStoring
     package nonisolated let lines = OpenConnections()
-    package nonisolated let partnerLines = OpenConnections()
+    package nonisolated let partnerConnections = OpenConnections()
     /// Updated before a turn releases its responses, so that no response reports a stale number of copies.
-    private nonisolated let partnerStanding: Mutex<PartnerStanding?>
+    private nonisolated let partnerReplicationStatus: Mutex<PartnerReplicationStatus?>
     /// Orders of the role to dial the partner.
     nonisolated let partnerCalls: AsyncStream<Void>
     private let callPartner: AsyncStream<Void>.Continuation
@@ -52,7 +52,7 @@ package actor TerritoryNode: TurnTaking {
     /// Outcomes of receipts that came as files; nil if the node stopped before.
     package nonisolated let receipts = Replies<ReceiptOutcome?>(first: 1 << 62)
     /// Reached when the start check has decided whether this node may assign numbers, or when the node stops before.
-    package nonisolated let settled = Milestone()
+    package nonisolated let settled = OneShotEvent()
     /// Orders of the role about dialling. The link's task reads them, and answers each before the next one comes.
     nonisolated let dialing: AsyncStream<DialOrder>
 
@@ -66,7 +66,7 @@ package actor TerritoryNode: TurnTaking {
     private let reading = DispatchQueue(label: "esep.territory.reads", qos: .userInitiated)
     private let clock = SystemClock()
     private let logger: Logger
-    package nonisolated let moving: Moving
+    package nonisolated let moving: QuarantineMover
     private let reseating: TerritoryReseating
     /// Ends the process. The argument is the reason, such as a failed sync or a damaged file.
     private let onFatal: @Sendable (String) -> Void
@@ -86,7 +86,8 @@ package actor TerritoryNode: TurnTaking {
     static let inputsPerTurn = 512
 
     package init(
-        role: Territory, storing: TerritoryStoring, moving: Moving, reseating: TerritoryReseating, directory: String,
+        role: Territory, storing: TerritoryStoring, moving: QuarantineMover, reseating: TerritoryReseating,
+        directory: String,
         logger: Logger, onCommit: @escaping @Sendable ([[AppendedEntry]], TerritoryState) -> Void,
         onFatal: @escaping @Sendable (String) -> Void
     ) {
@@ -106,12 +107,12 @@ package actor TerritoryNode: TurnTaking {
         self.onFatal = onFatal
         (dialing, dial) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
         (partnerCalls, callPartner) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
-        partnerStanding = Mutex(PartnerStanding(role))
+        partnerReplicationStatus = Mutex(PartnerReplicationStatus(role))
         isLacking = Mutex(role.lacksRecords)
     }
 
     /// State of replication to the partner; nil for a node without a partner.
-    package nonisolated var partner: PartnerStanding? { partnerStanding.withLock { $0 } }
+    package nonisolated var partner: PartnerReplicationStatus? { partnerReplicationStatus.withLock { $0 } }
 
     /// State of the role for answers to callers.
     package var standing: Standing {
@@ -136,7 +137,7 @@ package actor TerritoryNode: TurnTaking {
         package var clockOffset: Int64?
         package var trust: DirectoryTrust
         /// Bandwidth cap from the centre's last welcome.
-        package var cap: LineCap
+        package var cap: BandwidthCap
         package var stalledSeconds: UInt64?
         /// Reason why the centre refuses the next entries of this log.
         package var logRefusal: String?
@@ -149,7 +150,7 @@ package actor TerritoryNode: TurnTaking {
     }
 
     /// Progress of the logs that the other seats of this territory wrote.
-    package nonisolated var formers: [FormerProgress] { store.formers }
+    package nonisolated var formers: [LogCopyProgress] { store.formers }
 
     /// Drains the event loop at shutdown. Callers whose entries are not stored get an answer that says so.
     package func finish() {
@@ -212,7 +213,7 @@ package actor TerritoryNode: TurnTaking {
             }
             deferred = turn.deferred
             isLacking.withLock { $0 = role.lacksRecords }
-            if role.pairing != nil { partnerStanding.withLock { $0 = PartnerStanding(role) } }
+            if role.pairing != nil { partnerReplicationStatus.withLock { $0 = PartnerReplicationStatus(role) } }
             for remark in turn.remarks { logger.notice("\(remark)") }
             for effect in turn.immediateEffects { carryOut { () throws(StorageError) in try perform(effect) } }
             for effect in turn.effectsAfterCommit { carryOut { () throws(StorageError) in try release(effect) } }
@@ -241,7 +242,7 @@ package actor TerritoryNode: TurnTaking {
     }
 
     /// Handles a failure outside the event loop. No turn is undone.
-    nonisolated func failBeside(_ error: StorageError) {
+    nonisolated func failOutsideTurn(_ error: StorageError) {
         // Reported at once, because after the last turn this node ignores failures.
         if case .failedSync = error { onFatal("\(error)") }
         executor.run { self.assumeIsolated { $0.fail(error, inputs: [], before: $0.role) } }
@@ -258,7 +259,7 @@ package actor TerritoryNode: TurnTaking {
             // again in the next session, when there is space.
             lines.closeAll(reason: "the territory's disk is full")
             // After a failure outside the event loop, `deferred` holds inputs that did not fit into the last turn.
-            deferred = [.space(false)] + (deferred + inputs).filter { !$0.isOfLine }
+            deferred = [.space(false)] + (deferred + inputs).filter { !$0.belongsToSession }
             return
         }
         halt(error)
@@ -294,7 +295,7 @@ package actor TerritoryNode: TurnTaking {
         case .call(let call): dial.yield(.call(call))
         case .probeSpace: give(.space(DiskSpace.isEnough(at: directory)))
         case .drawSeed: give(.seed(try reseating.seed(for: store)))
-        case .moveAside:
+        case .moveQuarantined:
             // Entries moved out of quarantine go before any other input, because they are encrypted for the indexes
             // that follow this turn.
             if let moved = try moving.next(after: role.state.last) { deferred.insert(moved, at: 0) }
@@ -309,21 +310,21 @@ package actor TerritoryNode: TurnTaking {
         case .send(let session, let message):
             lines.send(message.readable(at: lines.level(of: session)), to: session)
         case .readLog(let session, let first, let maximumBytes):
-            readBeside { store throws(StorageError) in
+            readInBackground { store throws(StorageError) in
                 .logRead(session, first: first, entries: try store.readLog(from: first, maximumBytes: maximumBytes))
             }
         case .readDigest(let session, let index):
-            readBeside { store throws(StorageError) in
+            readInBackground { store throws(StorageError) in
                 try store.digest(at: index).map { .digestRead(session, $0) }
             }
-        case .readTold(let session, let index):
-            readBeside { [keyring] store throws(StorageError) in
+        case .readReceivedNumbers(let session, let index):
+            readInBackground { [keyring] store throws(StorageError) in
                 // A receipt of the lost centre can still be on its way. After the report, its items would take the
                 // positions of the recovered centre's items.
                 try BundleKeys(keyring: keyring).dropAll()
-                return .toldRead(session, try store.told(after: index))
+                return .receivedNumbersRead(session, try store.told(after: index))
             }
-        case .readCopy(let read): readBeside { store throws(StorageError) in try store.read(read) }
+        case .readCopy(let read): readInBackground { store throws(StorageError) in try store.read(read) }
         case .close(let session, let reason): lines.close(session, reason: reason)
         case .reseated(let answer): try reseating.reseat(answer, store)
         case .restartProcess: reseating.reopen()
@@ -335,10 +336,10 @@ package actor TerritoryNode: TurnTaking {
     private func release(_ effect: PartnerEffect) {
         switch effect {
         case .call: callPartner.yield()
-        case .send(let session, let message): partnerLines.send(message, to: session)
-        case .close(let session, let reason): partnerLines.close(session, reason: reason)
+        case .send(let session, let message): partnerConnections.send(message, to: session)
+        case .close(let session, let reason): partnerConnections.close(session, reason: reason)
         case .read(let session, let after, let maximumBytes):
-            readBeside { store throws(StorageError) in
+            readInBackground { store throws(StorageError) in
                 .partner(try store.partnerRead(session, after: after, maximumBytes: maximumBytes))
             }
         }
@@ -354,14 +355,14 @@ package actor TerritoryNode: TurnTaking {
     }
 
     /// Reads from a snapshot outside the event loop. The result stays valid, because stored entries never change.
-    private func readBeside(
+    private func readInBackground(
         _ read: @escaping @Sendable (TerritoryStore) throws(StorageError) -> TerritoryInput?
     ) {
         reading.async { [self, store] in
             do throws(StorageError) {
                 if let input = try read(store) { give(input) }
             } catch {
-                failBeside(error)
+                failOutsideTurn(error)
             }
         }
     }
@@ -386,9 +387,9 @@ extension TerritoryTurn {
 
 extension TerritoryInput {
     /// True if the input belongs to a session and has no use after the session is closed.
-    fileprivate var isOfLine: Bool {
+    fileprivate var belongsToSession: Bool {
         switch self {
-        case .received, .partialMessage, .capped, .logRead, .digestRead, .toldRead, .copyRead: true
+        case .received, .partialMessage, .capped, .logRead, .digestRead, .receivedNumbersRead, .copyRead: true
         case .started, .submit, .access, .linkUp, .linkDown, .dialDue, .called, .traffic, .carried, .carriedMessage,
             .space, .seed,
             .moved,

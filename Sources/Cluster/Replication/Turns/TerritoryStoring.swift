@@ -48,7 +48,7 @@ package struct TerritoryStoring: Sendable {
             local: try role.formerReads(for: inputs).map { wanted throws(StorageError) in
                 try store.entries(from: wanted.first, count: wanted.count)
             } ?? [],
-            setAside: role.mayKnowSetAside ? try store.aside.displaced(among: documents) : [],
+            setAside: role.mayIndexQuarantined ? try store.aside.displaced(among: documents) : [],
             digests: try store.digests(of: role.copyReads(for: inputs)))
     }
 

@@ -1,6 +1,6 @@
 /// Actor that runs an event loop. Each iteration (a *turn*) processes all waiting inputs. Between two turns the actor
 /// serves its callers, even if inputs never stop.
-package protocol TurnTaking: Actor {
+package protocol EventLoopActor: Actor {
     associatedtype Input: Sendable
 
     nonisolated var mailbox: Mailbox<Input> { get }
@@ -11,7 +11,7 @@ package protocol TurnTaking: Actor {
     func takeTurn() -> Bool
 }
 
-extension TurnTaking {
+extension EventLoopActor {
     /// Submits an input to the next turn.
     package nonisolated func give(_ input: Input) {
         if mailbox.put(input) { schedule() }

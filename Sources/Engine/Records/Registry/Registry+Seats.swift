@@ -79,15 +79,17 @@ extension Registry {
             }
         }
         let open = own.filter { $0.value.successor == nil }.keys.sorted()
-        if cause == .rebuilt, former.number == 0 || !keepsSeatsApart { return .new(replacing: open) }
-        guard open.contains(former), keepsSeatsApart || own.keys.max() == former else { throw succeeded(territory) }
+        if cause == .rebuilt, former.number == 0 || !replacesSeatsIndividually { return .new(replacing: open) }
+        guard open.contains(former), replacesSeatsIndividually || own.keys.max() == former else {
+            throw succeeded(territory)
+        }
         if cause != .rebuilt, let closed = own[former]?.closed { throw Refusal("closed", closed) }
-        return .new(replacing: keepsSeatsApart ? [former] : open)
+        return .new(replacing: replacesSeatsIndividually ? [former] : open)
     }
 
     /// Returns the closed logs that a node continues if it joins without replacing another, in ascending order.
     package func orphans(of territory: String) -> [AuthorNumber] {
-        guard keepsSeatsApart else { return [] }
+        guard replacesSeatsIndividually else { return [] }
         return authors.filter { $1.territory == territory && $1.closed != nil && $1.successor == nil }.keys.sorted()
     }
 

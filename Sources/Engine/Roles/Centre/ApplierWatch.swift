@@ -53,7 +53,7 @@ struct ApplierWatch: Sendable {
 
     func reasonToHold(_ author: AuthorNumber) -> String? { holds[author]?.reason }
 
-    mutating func endLead() { holds = [:] }
+    mutating func endLeadership() { holds = [:] }
 
     /// Returns the authors whose logs are retried from now on.
     mutating func tick(at level: Level) -> [AuthorNumber] {

@@ -3,7 +3,7 @@ package import Uplink
 import Wire
 
 /// State of a session in which a node also delivers the other logs of its territory.
-struct CarrierSession: Sendable {
+struct LogDeliverySession: Sendable {
     /// Time at which the session opened, by the monotonic clock.
     let openedAt: UInt64
     /// Last list that the node was sent, and the time of that.
@@ -50,7 +50,7 @@ extension Centre {
     }
 
     private func state(
-        of seat: CentreSeat, for carrier: CarrierSession, _ own: AuthorNumber, now: UInt64
+        of seat: CentreSeat, for carrier: LogDeliverySession, _ own: AuthorNumber, now: UInt64
     ) -> TerritoryLog.State {
         guard seat.isInUse else { return .ended }
         guard !links.isClaimed(seat.author), !carrier.declined.contains(seat.author.number), !seats.isRecoveringNumbers

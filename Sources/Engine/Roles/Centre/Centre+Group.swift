@@ -11,7 +11,7 @@ extension Centre {
         } else if isUnknown(message.from) {
             refuse(message.from, "the group never had this member number", &turn)
         } else {
-            if case .askPreVote(let last) = message.body, !last.isAtLeastAsUpToDate(as: replica.lastMark) {
+            if case .requestPreVote(let last) = message.body, !last.isAtLeastAsUpToDate(as: replica.lastMark) {
                 candidacy.hasLongerLog = true
             }
             events.append(.received(message))
@@ -27,7 +27,7 @@ extension Centre {
     /// number may be that of a later leader, so the answer is false.
     package func isUnknown(_ peer: ReplicaID) -> Bool {
         let membership = replica.membership
-        guard !membership.isEmpty, peer > membership.highest, replica.hearsLeader else { return false }
+        guard !membership.isEmpty, peer > membership.highest, replica.hasActiveLeader else { return false }
         return standing.leader != peer
     }
 
@@ -51,7 +51,7 @@ extension Centre {
             events.append(.electionTicks(ticks + candidacy.extraTicks))
         case .strays(let members): handover.strays = members
         case .change(let ticket, let steps):
-            if let refusal = levels.refusal(of: steps, isLeadOpening: isLeader && !lead.isReady) {
+            if let refusal = levels.refusal(of: steps, isLeaderStarting: isLeader && !lead.isReady) {
                 turn.effectsAfterCommit.append(.changed(ticket, refusal))
                 return
             }
@@ -73,7 +73,7 @@ extension Centre {
 }
 
 /// Pending membership changes and leadership transfers, with the callers that wait for them.
-struct GroupWork: Sendable {
+struct PendingGroupChanges: Sendable {
     /// Tickets by context, until the log has accepted or refused the request.
     private var asked: [UInt64: Ticket] = [:]
     /// Tickets by index of the entry, until it is applied.
@@ -149,7 +149,7 @@ struct GroupWork: Sendable {
         transfers = []
     }
 
-    mutating func leadMoved(_ applied: LogIndex, _ turn: inout CentreTurn) {
+    mutating func leadershipMoved(_ applied: LogIndex, _ turn: inout CentreTurn) {
         endTransfers(.done(applied), &turn)
         for context in asked.keys.sorted() {
             if let ticket = asked[context] { turn.effectsAfterCommit.append(.changed(ticket, .indefinite)) }
@@ -159,7 +159,7 @@ struct GroupWork: Sendable {
 }
 
 /// Decides how far to compact the Raft log. It measures the log in steps, each a fixed number of applied bytes.
-struct LogCutting: Sendable {
+struct LogCompactionPolicy: Sendable {
     /// Bytes of applied proposals in one step.
     private let step: Int
     private var bytes = 0
@@ -174,7 +174,7 @@ struct LogCutting: Sendable {
 
     private static let stepsForFollowers = CentreTurnLimits.logBytesForFollowers / CentreTurnLimits.logBytes
     private static let stepsToLead = CentreTurnLimits.logBytesToLead / CentreTurnLimits.logBytes
-    private static let stepsForCopies = CentreTurnLimits.logBytesForCopies / CentreTurnLimits.logBytes
+    private static let stepsForSnapshots = CentreTurnLimits.logBytesForSnapshots / CentreTurnLimits.logBytes
 
     init(_ start: CentreStart.Log) {
         step = max(1, start.step)
@@ -199,20 +199,20 @@ struct LogCutting: Sendable {
         if bytes > step {
             bytes = 0
             steps.append(applied)
-            if steps.count > Self.stepsForCopies { steps.removeFirst() }
+            if steps.count > Self.stepsForSnapshots { steps.removeFirst() }
         }
         guard durable > self.durable else { return nil }
         self.durable = durable
         var point = durable
         if replica.membership.members.count > 1 {
             let floor = end(beforeLast: Self.stepsForFollowers)
-            let slowest = replica.compactionPoint(entriesMax: floor.distance(to: replica.handedOutIndex))
+            let slowest = replica.compactionPoint(entriesMax: floor.distance(to: replica.releasedForApplyIndex))
             // The replica ignores offline followers, but the log is cheaper than a snapshot for them, too.
             let absent = replica.followers.map(\.match).min() ?? (isWhole ? slowest : 0)
             point = min(slowest, max(absent, end(beforeLast: stepsForAbsent)), end(beforeLast: Self.stepsToLead))
         }
         let base = replica.baseMark.index
-        let oldest = steps.count < Self.stepsForCopies ? base : max(base, steps[0])
+        let oldest = steps.count < Self.stepsForSnapshots ? base : max(base, steps[0])
         // A snapshot from before `oldest` is replaced, so the log is no longer kept for it.
         held = held.filter { $0 >= oldest }
         point = min(point, durable, held.min() ?? point)

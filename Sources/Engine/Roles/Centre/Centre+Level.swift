@@ -49,8 +49,8 @@ struct GroupLevels: Sendable {
     /// unknown. Such a node is checked when it connects: if its version is too old, the connection is refused and it
     /// receives no entry. That check uses the applied level, so no such node is added while a level upgrade is under
     /// way.
-    func refusal(of steps: [MembershipStep], isLeadOpening: Bool) -> GroupOutcome? {
-        let mayRise = proposed != nil || isLeadOpening && inForce < newest
+    func refusal(of steps: [MembershipStep], isLeaderStarting: Bool) -> GroupOutcome? {
+        let mayRise = proposed != nil || isLeaderStarting && inForce < newest
         for case .addLearner(let node) in steps {
             guard let level = supported[node] else {
                 if mayRise { return .refused(.busy) }

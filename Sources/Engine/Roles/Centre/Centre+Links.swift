@@ -75,7 +75,7 @@ extension Centre {
     /// closed connection or another leader. Once they are applied, the frontier is current, so the node resends none.
     private mutating func judge(_ hello: Hello, _ session: Session, _ turn: inout CentreTurn) {
         guard isLeader else {
-            return turnAway(session, Self.notLeader, &turn)
+            return refuseAndClose(session, Self.notLeader, &turn)
         }
         let last = lastUnderWay(of: AuthorNumber(hello.author))
         if last != nil || isCatchingUp {
@@ -91,7 +91,7 @@ extension Centre {
 
     /// Validates the deferred hellos whose earlier batches are applied or lost. Batches that arrived after a hello over
     /// an older connection do not delay it. Otherwise one log could block another that claims the same author.
-    mutating func judgeHeld(_ turn: inout CentreTurn) {
+    mutating func validateHeldHellos(_ turn: inout CentreTurn) {
         guard !heldHellos.isEmpty, !isCatchingUp else { return }
         let held = heldHellos
         heldHellos = []
@@ -121,16 +121,18 @@ extension Centre {
     /// entry must be read first.
     private mutating func lookUp(_ hello: Hello, _ session: Session, _ turn: inout CentreTurn) {
         let author = AuthorNumber(hello.author)
-        guard seats.isOwnNode(links[session]?.peer, of: author) else { return turnAway(session, .replaced, &turn) }
+        guard seats.isOwnNode(links[session]?.peer, of: author) else {
+            return refuseAndClose(session, .replaced, &turn)
+        }
         guard let seat = seats[author], hello.last < seat.frontier else {
             let digest = seats[author].flatMap { hello.last == $0.frontier ? $0.digest : nil }
             let compared = ComparedHello(session: session, author: author, index: hello.last, digest: digest)
-            return confirmLead(for: compared)
+            return confirmLeadership(for: compared)
         }
         turn.immediateEffects.append(.readDigest(session, author: author, index: hello.last))
     }
 
-    mutating func confirmLead(for compared: ComparedHello) {
+    mutating func confirmLeadership(for compared: ComparedHello) {
         guard links[compared.session] != nil else { return }
         reads.add(.hello(compared))
     }
@@ -164,7 +166,7 @@ extension Centre {
         }
         guard open.receiver.refutes(claim) else { return }
         links.noteCopy(of: AuthorNumber(claim.author), moment)
-        turnAway(session, .copyOfConnected, &turn)
+        refuseAndClose(session, .copyOfConnected, &turn)
     }
 
     // MARK: Refused logs
@@ -198,7 +200,7 @@ extension Centre {
 
     /// Refuses a node before its receiver decides. The seat's contact does not change, because another node may be
     /// connected for the seat.
-    mutating func turnAway(_ session: Session, _ refusal: Refusal, _ turn: inout CentreTurn) {
+    mutating func refuseAndClose(_ session: Session, _ refusal: Refusal, _ turn: inout CentreTurn) {
         turn.immediateEffects.append(.send(session, .refused(refusal)))
         close(session, refusal.reason, &turn)
     }

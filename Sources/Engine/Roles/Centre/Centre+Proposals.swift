@@ -172,11 +172,11 @@ extension Centre {
         lead = .none
         isTimeProposed = false
         levels.proposed = nil
-        appliers.endLead()
-        group.leadMoved(applied, &turn)
+        appliers.endLeadership()
+        group.leadershipMoved(applied, &turn)
         for (ticket, acts) in ownActs.release(uncommitted: 0) { turn.answer(ticket, .notLeading, acts: acts.count) }
         for ticket in queue.removeAll() { turn.effectsAfterCommit.append(.carried(ticket, .notNow)) }
-        reads.endLead(&turn)
+        reads.endLeadership(&turn)
         for session in links.sessions { close(session, "this node no longer leads the centre", &turn) }
     }
 }

@@ -19,7 +19,7 @@ extension Centre {
         let isConnected = !links.sessions(of: former).isEmpty
         if let refusal = seats.refusal(of: reseat, by: link.peer, isConnected: isConnected) {
             if refusal == .copyOfConnected { links.noteCopy(of: former, moment) }
-            if refusal == .replaced { return turnAway(session, refusal, &turn) }
+            if refusal == .replaced { return refuseAndClose(session, refusal, &turn) }
             return with(session, &turn, moment) { $0.refuseSeat(refusal.code, refusal.reason) }
         }
         guard !isConnected, !awaitsCopy(before: reseat, on: session, now: moment.steadyMilliseconds) else {
@@ -29,7 +29,7 @@ extension Centre {
         turn.immediateEffects.append(.reseat(session, link.peer, reseat))
     }
 
-    mutating func takeSeating(_ input: CentreInput, _ turn: inout CentreTurn, _ moment: Moment) {
+    mutating func handleReseatInput(_ input: CentreInput, _ turn: inout CentreTurn, _ moment: Moment) {
         switch input {
         case .reseated(let session, let answer):
             let wasAdmitted = seats.wasAdmitted(AuthorNumber(answer.author))

@@ -5,7 +5,7 @@ extension Centre {
     ///
     /// A disk can stay full for days, so only inputs that would not be repeated wait. Callers ask again, territories
     /// send again, and Raft tolerates the loss of messages.
-    package mutating func takeWithoutSpace(_ input: CentreInput, at moment: Moment) -> Bool {
+    package mutating func handleWhileDiskFull(_ input: CentreInput, at moment: Moment) -> Bool {
         switch input {
         case .tick, .received, .partialMessage, .traffic, .peer, .reachable, .submit, .read, .linkUp, .change,
             .transfer, .carried, .carriedReport, .progress, .applierReported, .unreadable:

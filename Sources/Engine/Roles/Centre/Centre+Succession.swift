@@ -25,7 +25,7 @@ extension Centre {
     /// Lets a better candidate start its election first. This node must not refuse to lead: it can be the only one that
     /// has the last entries.
     mutating func deferCandidacy(_ events: inout [Replica.Event]) {
-        if replica.hearsLeader { candidacy.hasLongerLog = false }
+        if replica.hasActiveLeader { candidacy.hasLongerLog = false }
         let extra = extraTimeouts * replica.limits.electionTicks
         guard extra != candidacy.extraTicks, let drawn = candidacy.drawnTicks else { return }
         candidacy.extraTicks = extra

@@ -30,7 +30,7 @@ package struct Centre: Sendable {
     var queue = BatchQueue()
     /// Committed entries that no turn has handed out to be applied yet.
     var committedEntries: [Replica.CommittedRange] = []
-    var underWay = ProposalsUnderWay()
+    var underWay = InFlightProposals()
     var pace: ApplyPace
     var ownLag = OwnLag()
     var voterLag = VoterLag()
@@ -41,20 +41,20 @@ package struct Centre: Sendable {
     var reads = LeadershipReads()
     /// Hellos that wait until earlier batches of the same log are applied.
     var heldHellos: [HeldHello] = []
-    var ownActs: OwnActs
+    var ownActs: OwnActBatcher
     var clock = ClockWatch()
     var nextContext: UInt64 = 1
-    var group = GroupWork()
+    var group = PendingGroupChanges()
     var levels: GroupLevels
-    var handover = LeadHandover()
-    var cutting: LogCutting
+    var handover = LeadershipHandover()
+    var cutting: LogCompactionPolicy
     var isStarting = true
     /// False until the search index is complete.
     private(set) var hasIndex: Bool
-    /// Last result of `judgeLead`.
+    /// Last result of `checkFitnessToLead`.
     private var mayLead = true
     let startEntry: ControlEntry
-    var lead = LeadPhase.none
+    var lead = LeadershipPhase.none
     /// Last index of the log when this replica became leader. Until it is applied, this replica does not know the last
     /// number or timestamp, and proposes no operations.
     var lastBeforeLead: LogIndex = 0
@@ -72,14 +72,14 @@ package struct Centre: Sendable {
         self.replica = replica
         seats = CentreSeats(start.seats)
         applied = start.stored.applied
-        ownActs = OwnActs(stamp: start.stamp, counters: start.counters)
+        ownActs = OwnActBatcher(stamp: start.stamp, counters: start.counters)
         startEntry = start.opening
         nextDue = start.nextDue
         doesOwnWork = start.doesOwnWork
         hasIndex = start.hasIndex
         pace = start.pace
         rejections = start.rejections
-        cutting = LogCutting(start.log)
+        cutting = LogCompactionPolicy(start.log)
         levels = GroupLevels(inForce: start.level, newest: start.newest)
     }
 
@@ -107,16 +107,16 @@ package struct Centre: Sendable {
         if isStarting {
             isStarting = false
             judgeClock(&turn, moment)
-            judgeLead(&events, moment)
+            checkFitnessToLead(&events, moment)
             // A sole voter wins every election, so it does not wait for a timeout.
             if replica.membership.isSoleVoter(replica.id) { events.append(.campaign) }
         }
         proposeStart(&events, moment)
         for input in inputs { take(input, &events, &turn, moment) }
-        judgeLead(&events, moment)
+        checkFitnessToLead(&events, moment)
         proposeStart(&events, moment)
         proposeActs(&events, &turn, moment)
-        judgeHeld(&turn)
+        validateHeldHellos(&turn)
         if isLeader {
             reads.request(&events, context: &nextContext)
         } else {
@@ -147,7 +147,7 @@ package struct Centre: Sendable {
         case .linkUp(let session, let peer, let pass):
             let receiver = UplinkReceiver(
                 cluster: cluster, territory: peer.territory, now: moment.steadyMilliseconds)
-            let carrier = CarrierSession(openedAt: moment.steadyMilliseconds)
+            let carrier = LogDeliverySession(openedAt: moment.steadyMilliseconds)
             links.open(session, TerritorySession(peer: peer, receiver: receiver, pass: pass, carrier: carrier))
             queue.open(session)
         case .linkDown(let session):
@@ -187,9 +187,9 @@ package struct Centre: Sendable {
                 $0.downlinkRead(first: first, items: items, now: moment.steadyMilliseconds)
             }
         case .digestRead(let session, let author, let index, let digest):
-            confirmLead(for: ComparedHello(session: session, author: author, index: index, digest: digest))
+            confirmLeadership(for: ComparedHello(session: session, author: author, index: index, digest: digest))
         case .reseated, .reseatRefused, .formerRead:
-            takeSeating(input, &turn, moment)
+            handleReseatInput(input, &turn, moment)
         case .clockHeard(let peer, let wall):
             clock.heard(wall, from: peer.number, moment)
             judgeClock(&turn, moment)
@@ -228,11 +228,11 @@ package struct Centre: Sendable {
     // MARK: Leader preference
 
     /// Obstacles to leading, of this node and of the connected ones. A node without any is absent.
-    package var leadObstacles: [ReplicaID: LeadObstacle] { handover.obstacles }
+    package var leadObstacles: [ReplicaID: LeadershipObstacle] { handover.obstacles }
 
     /// Transfers leadership to a healthier voter, and tells the replica whether it may lead. Only a wrong clock forbids
     /// leading. With another obstacle, this node can still be the best leader that the group has.
-    private mutating func judgeLead(_ events: inout [Replica.Event], _ moment: Moment) {
+    private mutating func checkFitnessToLead(_ events: inout [Replica.Event], _ moment: Moment) {
         let may = clock.fault == nil
         handover.note(may ? (hasIndex ? nil : .incompleteIndex) : .wrongClock, of: replica.id)
         if let heir, !may && mayLead || handover.beginAttempt(at: moment.steadyMilliseconds) {
@@ -251,7 +251,7 @@ package struct Centre: Sendable {
 }
 
 /// Progress of the start entry that a new leader appends before any operation.
-enum LeadPhase: Hashable, Sendable {
+enum LeadershipPhase: Hashable, Sendable {
     /// This replica does not lead.
     case none
     /// This replica leads. Its start entry is not proposed yet, so all operations wait.

@@ -22,7 +22,7 @@ extension CentreSeats {
             pass: [], downlink: UplinkLimits.noDownlink, wallMilliseconds: wallMilliseconds)
         var receiver = UplinkReceiver(cluster: [], territory: seat.territory, now: 0)
         _ = receiver.received(.hello(hello), now: 0)
-        let pass = [UInt8](repeating: 0, count: UplinkLimits.passBytes)
+        let pass = [UInt8](repeating: 0, count: UplinkLimits.sessionTokenBytes)
         for action in receiver.judge(knowledge, drawn: pass, wallMilliseconds: wallMilliseconds, now: 0) {
             switch action {
             case .refused(let refusal): return .refused(refusal)
@@ -61,7 +61,7 @@ extension CentreSeat {
 }
 
 /// Requests in the messages of one bundle.
-package struct CarriedRequests: Sendable {
+package struct ParsedBundleRequests: Sendable {
     package private(set) var hello: Hello?
     package private(set) var reseat: Reseat?
     /// Notice that the node repeats with its report.

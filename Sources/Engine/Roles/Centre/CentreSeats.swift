@@ -78,9 +78,9 @@ package struct CentreSeats: Sendable {
     }
 
     /// Returns what the uplink receiver needs to accept or refuse a hello.
-    func knowledge(of compared: ComparedHello, shown pass: [UInt8]) -> AuthorKnowledge? {
+    func knowledge(of compared: ComparedHello, shown pass: [UInt8]) -> AuthorSessionState? {
         guard let seat = seats[compared.author] else { return nil }
-        var knowledge = AuthorKnowledge(
+        var knowledge = AuthorSessionState(
             territory: seat.territory,
             frontier: Frontier(author: seat.author.number, index: seat.frontier, digest: seat.digest),
             digestAtLast: compared.digest, pass: seat.passes(shown: pass), downlinkLast: seat.downlinkLast,
@@ -98,7 +98,7 @@ package struct CentreSeats: Sendable {
     ///   is applied.
     mutating func judge(
         carried batch: Batch, downlinkTaken: DownlinkPosition, _ turn: inout CentreTurn
-    ) -> CarriedOutcome? {
+    ) -> BundledBatchOutcome? {
         guard var seat = seats[AuthorNumber(batch.author)] else {
             return .rejected("the centre never seated author \(batch.author)")
         }
@@ -117,7 +117,7 @@ package struct CentreSeats: Sendable {
 
     // MARK: Session tokens and keys
 
-    mutating func keep(_ record: PassRecord, of author: AuthorNumber, _ turn: inout CentreTurn) {
+    mutating func keep(_ record: SessionTokenRecord, of author: AuthorNumber, _ turn: inout CentreTurn) {
         guard var seat = seats[author] else { return }
         seat.pass = record.current
         seat.previousPass = record.previous
@@ -220,10 +220,10 @@ extension CentreSeat {
     package static let unknownPass: [UInt8] = [0]
 
     /// Returns the session tokens that are valid when a hello shows the session token `shown`; nil if none was issued.
-    func passes(shown: [UInt8]) -> PassRecord? {
+    func passes(shown: [UInt8]) -> SessionTokenRecord? {
         if pass.isEmpty { return nil }
-        if pass == Self.unknownPass { return PassRecord(current: shown, previous: [], isCurrentUsed: true) }
-        return PassRecord(current: pass, previous: previousPass, isCurrentUsed: passUsed)
+        if pass == Self.unknownPass { return SessionTokenRecord(current: shown, previous: [], isCurrentUsed: true) }
+        return SessionTokenRecord(current: pass, previous: previousPass, isCurrentUsed: passUsed)
     }
 
     /// Notice that the node must answer before its welcome; nil if none is necessary.

@@ -136,7 +136,7 @@ package enum CentreInput: Sendable {
     case clockHeard(ReplicaID, wallMilliseconds: UInt64)
     /// Report of another node of the centre about itself: its worst obstacle to leading, and its applied index if it
     /// lags.
-    case reported(ReplicaID, LeadObstacle?, laggingAt: LogIndex? = nil)
+    case reported(ReplicaID, LeadershipObstacle?, laggingAt: LogIndex? = nil)
     /// Members whose derived tables differ from those of most voters (`StateComparison`).
     case strays([ReplicaID])
     /// The operator confirms this machine's clock against all other clocks.
@@ -158,7 +158,7 @@ package enum GroupOutcome: Hashable, Sendable {
 }
 
 /// Result of a batch or a report that arrived in a bundle.
-package enum CarriedOutcome: Hashable, Sendable {
+package enum BundledBatchOutcome: Hashable, Sendable {
     /// Committed and applied. This is the new frontier.
     case taken(Frontier)
     /// The report of received numbers is committed and applied.
@@ -196,7 +196,7 @@ package struct CentreSeat: Hashable, Sendable {
     /// State of this author after a recovery of the centre with loss; nil without such a recovery.
     package var gathering: NumberRecovery?
     /// Bandwidth cap for the connection to this territory.
-    package var cap = LineCap.none
+    package var cap = BandwidthCap.none
     /// Digest of the node's public key; nil before the log contains the key.
     package var key: Digest?
 
@@ -388,7 +388,7 @@ extension CentreTurn {
         case opened
         case send(Session, UplinkMessage)
         case changed(Ticket, GroupOutcome)
-        case carried(Ticket, CarriedOutcome)
+        case carried(Ticket, BundledBatchOutcome)
     }
 }
 
@@ -451,7 +451,8 @@ package struct CentreContact: Hashable, Sendable {
 
     /// Notes the number of entries that the node still had to send when the centre held its log up to `frontier`.
     package mutating func report(
-        backlog: UInt64?, isRestoring: Bool = false, after frontier: EntryIndex, cap: LineCap = .none, _ moment: Moment
+        backlog: UInt64?, isRestoring: Bool = false, after frontier: EntryIndex, cap: BandwidthCap = .none,
+        _ moment: Moment
     ) {
         last = backlog.map { frontier + $0 }
         // A hello has no backlog and says nothing about a restore.

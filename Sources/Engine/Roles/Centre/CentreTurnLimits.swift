@@ -39,12 +39,12 @@ package enum CentreTurnLimits {
     package static let logBytesForFollowers = 256 << 20
     /// Maximum bytes of the log that are kept while a snapshot is made or sent. A longer log would make each start
     /// slow.
-    package static let logBytesForCopies = 1 << 30
+    package static let logBytesForSnapshots = 1 << 30
 
     /// Returns the maximum bytes of the log that are kept for members that are offline. Up to an eighth of the store,
     /// the log is applied sooner than a snapshot is made, checked and sent.
     static func logBytesForAbsent(store: UInt64) -> Int {
-        min(logBytesForCopies - logBytes, max(logBytesForFollowers, Int(clamping: store / 8)))
+        min(logBytesForSnapshots - logBytes, max(logBytesForFollowers, Int(clamping: store / 8)))
     }
 
     /// Maximum bytes of the centre's own entries in one proposal.

@@ -96,7 +96,7 @@ struct LeadershipReads: Sendable {
     }
 
     /// Refuses all requests that the replica has not confirmed, because it no longer leads.
-    mutating func endLead(_ turn: inout CentreTurn) {
+    mutating func endLeadership(_ turn: inout CentreTurn) {
         for (_, waiter) in asked.sorted(by: { $0.key < $1.key }) { waiter.refuse(&turn) }
         asked.removeAll()
         waiting.removeAll { if case .hello = $0 { true } else { false } }

@@ -7,7 +7,7 @@ struct TerritorySession: Sendable {
     var receiver: UplinkReceiver
     /// Random session token for the welcome of this session. It is used once.
     var pass: [UInt8]
-    var carrier: CarrierSession
+    var carrier: LogDeliverySession
 
     var isStreaming: Bool { receiver.state == .streaming }
 
@@ -44,7 +44,7 @@ struct TerritoryLinks: Sendable {
 
     mutating func open(_ session: Session, _ link: TerritorySession) { links[session] = link }
 
-    mutating func keep(_ carrier: CarrierSession, of session: Session) { links[session]?.carrier = carrier }
+    mutating func keep(_ carrier: LogDeliverySession, of session: Session) { links[session]?.carrier = carrier }
 
     /// True if a node of this author has a session, or waits for the answer to its hello.
     func isClaimed(_ author: AuthorNumber) -> Bool {

@@ -4,7 +4,7 @@ import Vault
 import Wire
 
 /// Decoded downlink item with a document entry of another author.
-struct TakenEntry {
+struct DecodedDownlinkEntry {
     var foreign: ForeignEntry
     var entry: Entry
     var document: DocumentEntry
@@ -22,17 +22,17 @@ struct TakenEntry {
 
 extension Downlink {
     /// Records to which the entries belong.
-    var records: [RecordID] { items.flatMap { TakenEntry($0)?.document.indexReads ?? [] } }
+    var records: [RecordID] { items.flatMap { DecodedDownlinkEntry($0)?.document.indexReads ?? [] } }
 }
 
 extension ShardChange {
     /// Decodes a downlink item for the node of this author. Returns nil if the node cannot store the item.
-    init?(_ bytes: [UInt8], for own: AuthorNumber, _ work: TurnWork) {
+    init?(_ bytes: [UInt8], for own: AuthorNumber, _ work: TurnContext) {
         guard let item = try? DownlinkItem(decoding: bytes) else { return nil }
         switch item {
         case .receipts(let receipts):
             let findings = receipts.findings.map { finding in
-                TakenFinding(
+                ReceivedFinding(
                     at: LogAddress(author: receipts.author, index: receipts.first + UInt64(finding.offset)),
                     code: finding.code, field: finding.field, severity: finding.severity,
                     isWithdrawn: finding.isWithdrawn)
@@ -44,7 +44,7 @@ extension ShardChange {
             guard foreign.at.author != own else { return nil }
             if foreign.at.author == .centre, let change = Self.ofCentre(foreign) {
                 self = change
-            } else if let taken = TakenEntry(bytes) {
+            } else if let taken = DecodedDownlinkEntry(bytes) {
                 self = .foreign(taken, work)
             } else {
                 return nil
@@ -64,7 +64,7 @@ extension ShardChange {
         }
     }
 
-    private static func foreign(_ taken: TakenEntry, _ work: TurnWork) -> ShardChange {
+    private static func foreign(_ taken: DecodedDownlinkEntry, _ work: TurnContext) -> ShardChange {
         let at = taken.foreign.at
         let known = work.current(taken.document.record)
         // The index may know this very entry from an earlier delivery.

@@ -4,7 +4,7 @@ package import Vault
 
 /// Progress of downloading a former seat's log from the centre (design, "Lost data"), or of replicating a log that
 /// another node of the territory writes.
-package struct FormerProgress: Hashable, Sendable {
+package struct LogCopyProgress: Hashable, Sendable {
     package enum Kind: UInt8, Hashable, Sendable {
         /// An earlier seat that this node continues.
         case continued = 0
@@ -55,13 +55,13 @@ package struct FormerProgress: Hashable, Sendable {
     package var isWhole: Bool { held >= goal && local <= held }
 
     /// True if the stored entry after the last common one has these bytes.
-    func isStored(_ bytes: [UInt8], _ offset: Int, _ work: TurnWork) -> Bool {
+    func isStored(_ bytes: [UInt8], _ offset: Int, _ work: TurnContext) -> Bool {
         guard held < local else { return false }
         return offset < work.local.count && work.local[offset] == bytes
     }
 
     /// Quarantines the entries after `index`, which only this node has. They are appended under the new author later.
-    mutating func setAside(after index: EntryIndex, _ work: inout TurnWork) {
+    mutating func setAside(after index: EntryIndex, _ work: inout TurnContext) {
         guard local > index else { return }
         work.turn.taken.append(.setAside(after: LogAddress(author: author, index: index), last: local))
         work.turn.remarks.append(
@@ -70,14 +70,14 @@ package struct FormerProgress: Hashable, Sendable {
             author differs
             """)
         local = index
-        work.asideAfter[author] = index
+        work.quarantinedAfter[author] = index
     }
 }
 
-extension [FormerProgress] {
+extension [LogCopyProgress] {
     /// Quarantines the entries after the end of the centre's log. They never reached the centre, so no request is
     /// needed. Returns true if there were any.
-    mutating func setAsideEnds(_ work: inout TurnWork) -> Bool {
+    mutating func quarantineTails(_ work: inout TurnContext) -> Bool {
         let places = indices.filter {
             self[$0].kind == .continued && self[$0].held >= self[$0].goal && !self[$0].isWhole
         }

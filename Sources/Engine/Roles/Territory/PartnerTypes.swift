@@ -92,5 +92,5 @@ package enum PartnerLimits {
     /// Maximum number of connections that have not sent their hello yet.
     package static let greetings = 8
     /// Longest backoff after a loss of the partner. A pairing that lasts this long resets the count of losses.
-    package static let longestRestMilliseconds: UInt64 = 60_000
+    package static let longestPairingBackoffMilliseconds: UInt64 = 60_000
 }

@@ -27,9 +27,9 @@ struct Partnership: Sendable {
     var journalled: Set<Pairing.Phase> = []
     /// Last reason in the operator's log. A dial that fails for the same reason is not logged again.
     var remarked: String?
-    var rest = PartnerRest()
+    var rest = PairingBackoff()
 
-    var isOutrun: Bool { outrun != nil }
+    var isBehindPartner: Bool { outrun != nil }
 
     /// True if answers with numbers wait for the partner.
     var holdsAnswers: Bool { pairing.phase == .paired || goal != nil || isStarting }
@@ -72,26 +72,26 @@ struct PartnerLink: Sendable {
 
 /// Exponential backoff before the next pairing. Each loss of the partner delays callers by two seconds and adds three
 /// audit entries. A flapping link therefore waits longer each time: one second, two, four, and so on.
-struct PartnerRest: Sendable {
+struct PairingBackoff: Sendable {
     private(set) var until: UInt64 = 0
     private var losses = 0
     private var lostAt: UInt64 = 0
     private var life: UInt64?
 
     mutating func noteLoss(now: UInt64) {
-        if now >= max(lostAt, until) + PartnerLimits.longestRestMilliseconds { losses = 0 }
+        if now >= max(lostAt, until) + PartnerLimits.longestPairingBackoffMilliseconds { losses = 0 }
         losses += 1
         lostAt = now
-        until = now + min(500 << min(losses, 16), PartnerLimits.longestRestMilliseconds)
+        until = now + min(500 << min(losses, 16), PartnerLimits.longestPairingBackoffMilliseconds)
     }
 
     /// Forgets the losses if the partner is a new process: a restart is no fault of the link.
     mutating func noteHello(life new: UInt64) {
-        if life != new { self = PartnerRest(life: new) }
+        if life != new { self = PairingBackoff(life: new) }
     }
 }
 
-extension PartnerRest {
+extension PairingBackoff {
     fileprivate init(life: UInt64) {
         self.init()
         self.life = life

@@ -2,17 +2,17 @@ import Uplink
 
 extension Territory {
     /// Handles a message of the centre that arrived in a receipt. It is ignored while the node is online.
-    mutating func takeCarried(_ ticket: Ticket, _ message: UplinkMessage, _ work: inout TurnWork) {
+    mutating func takeCarried(_ ticket: Ticket, _ message: UplinkMessage, _ work: inout TurnContext) {
         if let obstacle { return work.turn.effectsAfterCommit.append(.carried(ticket, obstacle)) }
         let lackedLogs = !state.hasAllFormerLogs
         let fault = isStreaming ? nil : takeCarried(message, &work)
         // The hello of a session that awaits its welcome has declined the downlink, and only a new hello requests it.
-        if lackedLogs, state.hasAllFormerLogs, let session { leaveWhole(session, &work) }
+        if lackedLogs, state.hasAllFormerLogs, let session { reconnectForDownlink(session, &work) }
         work.turn.effectsAfterCommit.append(.carried(ticket, fault.map { .refused($0) } ?? .stored))
     }
 
     /// Returns the reason why the message cannot be stored; nil if it is stored or not needed.
-    private mutating func takeCarried(_ message: UplinkMessage, _ work: inout TurnWork) -> String? {
+    private mutating func takeCarried(_ message: UplinkMessage, _ work: inout TurnContext) -> String? {
         switch message {
         case .refused(let refusal): takeRefusal(refusal, &work)
         case .reseated(let answer): work.turn.effectsAfterCommit.append(.reseated(answer))
@@ -21,7 +21,7 @@ extension Territory {
         case .former(let batch) where copy(of: batch.author) != nil: take(fetched: batch, &work)
         case .former(let batch): return store(former: batch, &work)
         case .welcome(let welcome):
-            _ = state.formers.setAsideEnds(&work)
+            _ = state.formers.quarantineTails(&work)
             awaitDownlink(through: welcome.downlinkLast, &work)
         default: return "it has a message that belongs in no receipt"
         }
@@ -33,7 +33,7 @@ extension Territory {
 
     /// Stores a receipt that arrived as a file. It contains the same frontier and items as a connection would bring.
     mutating func takeCarried(
-        _ ticket: Ticket, _ frontier: Frontier, _ downlink: Downlink, _ work: inout TurnWork
+        _ ticket: Ticket, _ frontier: Frontier, _ downlink: Downlink, _ work: inout TurnContext
     ) {
         if let obstacle { return work.turn.effectsAfterCommit.append(.carried(ticket, obstacle)) }
         var outcome = ReceiptOutcome.stored

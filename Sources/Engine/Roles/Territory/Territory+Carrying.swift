@@ -7,7 +7,7 @@ import Wire
 package enum CopyRead: Hashable, Sendable {
     /// Read at most `count` entries from this one on. `TerritoryInput.copyRead` returns them.
     case entries(Session, first: LogAddress, count: Int, maximumBytes: Int)
-    /// Confirmed numbers of the entries after this one. `TerritoryInput.toldRead` returns them.
+    /// Confirmed numbers of the entries after this one. `TerritoryInput.receivedNumbersRead` returns them.
     case numbers(Session, after: LogAddress)
 }
 
@@ -34,10 +34,10 @@ struct Delivery: Sendable {
 /// Delivery of the logs of absent nodes (design, "Partners"). The entries keep their author, addresses and numbers.
 extension Territory {
     /// Runs after all inputs of a turn, before the own entries are sent.
-    mutating func tendOtherLogs(_ work: inout TurnWork) {
+    mutating func syncOtherLogs(_ work: inout TurnContext) {
         releaseWaiting()
         guard !others.list.isEmpty else { return }
-        followCentre(&work)
+        reconcileCopies(&work)
         guard let session, isStreaming else { return }
         if others.delivery.hasMissedList, hasSpace {
             return leave(session, "the disk has space again for the keys of the territory's other logs", &work)
@@ -52,7 +52,7 @@ extension Territory {
     }
 
     /// Logs of absent nodes of which this node has more than the centre.
-    private var undelivered: [(frontier: Frontier, copy: FormerProgress)] {
+    private var undelivered: [(frontier: Frontier, copy: LogCopyProgress)] {
         others.list.compactMap { log in
             guard log.state == .absent, let copy = copy(of: log.author), copy.held > log.frontier.index,
                 !others.differing.contains(log.author)
@@ -61,7 +61,7 @@ extension Territory {
         }
     }
 
-    private mutating func reportCopies(on session: Session, _ work: inout TurnWork) {
+    private mutating func reportCopies(on session: Session, _ work: inout TurnContext) {
         let waiting = undelivered.map(\.frontier.author)
         let copies = others.list.compactMap { log in
             copy(of: log.author).map { copy in
@@ -86,7 +86,7 @@ extension Territory {
     }
 
     /// Returns the entries that can leave now, and notes the opening for which the next one waits.
-    private mutating func sendable(_ entries: [[UInt8]], of author: AuthorNumber, _ work: TurnWork) -> [[UInt8]] {
+    private mutating func sendable(_ entries: [[UInt8]], of author: AuthorNumber, _ work: TurnContext) -> [[UInt8]] {
         guard !others.list.isEmpty,
             let (place, opening) = OpeningOrder.firstWaiting(in: entries, of: author, work.known, isLacking: isLacking)
         else { return entries }
@@ -103,7 +103,7 @@ extension Territory {
     }
 
     /// Sends own entries that were read from the log.
-    mutating func send(own entries: [[UInt8]], first: EntryIndex, _ work: inout TurnWork) {
+    mutating func send(own entries: [[UInt8]], first: EntryIndex, _ work: inout TurnContext) {
         let ready = sendable(entries, of: seat.author, work)
         if ready.count < entries.count { uplink.sendsUpTo = first + UInt64(ready.count) - 1 }
         perform(uplink.read(first: first, entries: ready, now: work.steady), &work)
@@ -117,19 +117,19 @@ extension Territory {
 
     // MARK: Entries of a copy
 
-    private mutating func readUndelivered(on session: Session, _ work: inout TurnWork) {
+    private mutating func readUndelivered(on session: Session, _ work: inout TurnContext) {
         let waiting = undelivered
         if let sent = others.delivery.underWay {
             let waited = work.steady - min(work.steady, sent.since)
             guard waited >= Delivery.patienceMilliseconds || !waiting.contains(where: { $0.frontier == sent.after })
             else { return }
-            uplink.carriedArrived(after: waited)
+            uplink.partnerBatchAcknowledged(after: waited)
             others.delivery.underWay = nil
         }
         let ready = waiting.first {
             $0.frontier == shared($0.copy) && others.delivery.waitsFor[$0.frontier.author] == nil
         }
-        guard let after = ready?.frontier, let room = uplink.roomForCarried else { return }
+        guard let after = ready?.frontier, let room = uplink.partnerBatchBytes else { return }
         others.delivery.underWay = (after, work.steady)
         let first = LogAddress(author: AuthorNumber(after.author), index: after.index + 1)
         // The downlink can have brought single entries from beyond the end of the copy.
@@ -139,7 +139,7 @@ extension Territory {
     }
 
     /// Sends the entries that were read from a copy.
-    mutating func carry(_ read: [[UInt8]], first: LogAddress, _ work: inout TurnWork) {
+    mutating func carry(_ read: [[UInt8]], first: LogAddress, _ work: inout TurnContext) {
         guard let session, isStreaming, let after = others.delivery.underWay?.after, !read.isEmpty,
             first == LogAddress(author: AuthorNumber(after.author), index: after.index + 1)
         else { return }

@@ -13,7 +13,7 @@ extension Territory {
     /// Stores the entries of a batch that continue the copy of another node's log. Skips those that the copy has.
     ///
     /// - Returns: false if the batch does not continue the copy, or an entry cannot be decoded. Nothing is stored then.
-    mutating func copy(_ batch: Batch, _ work: inout TurnWork) -> Bool {
+    mutating func copy(_ batch: Batch, _ work: inout TurnContext) -> Bool {
         guard let place = state.formers.firstIndex(where: { $0.author.number == batch.author && $0.kind != .continued })
         else { return false }
         var log = state.formers[place]
@@ -40,7 +40,7 @@ extension Territory {
     }
 
     /// Returns the index row of a copied entry. The shell adds content and search terms, because it has the keys.
-    private func copied(_ entry: Entry, at: LogAddress, _ work: inout TurnWork) -> AppendedEntry.Indexed? {
+    private func copied(_ entry: Entry, at: LogAddress, _ work: inout TurnContext) -> AppendedEntry.Indexed? {
         guard case .document(let document) = entry.body else { return nil }
         let identity = document.indexKey(beside: work.current(document.identity))
         if let known = work.current(identity), known.at != at, isOwn(known.at.author) {
@@ -56,15 +56,15 @@ extension Territory {
         return indexed
     }
 
-    mutating func take(partner batch: Batch, _ pair: inout Partnership, _ work: inout TurnWork) {
-        // Without space, `askPartner` ends the session.
+    mutating func take(partner batch: Batch, _ pair: inout Partnership, _ work: inout TurnContext) {
+        // Without space, `requestPartnerEntries` ends the session.
         guard let link = pair.link, hasSpace else { return }
         guard batch.author != link.author.number || !copy(batch, &work) else { return }
         pair.refuse(link.session, "the entries of author \(batch.author) do not continue the partner's copy", &work)
     }
 
     /// Requests the entries after the end of the copy, if that has moved. The request leaves after the commit.
-    func askPartner(_ pair: inout Partnership, _ work: inout TurnWork) {
+    func requestPartnerEntries(_ pair: inout Partnership, _ work: inout TurnContext) {
         guard let link = pair.link else { return }
         guard hasSpace else {
             return pair.refuse(
@@ -83,19 +83,19 @@ extension Territory {
 
     // MARK: This node's log
 
-    mutating func take(_ request: FormerLogRequest, _ pair: inout Partnership, _ work: inout TurnWork) {
+    mutating func take(_ request: FormerLogRequest, _ pair: inout Partnership, _ work: inout TurnContext) {
         guard let link = pair.link else { return }
         guard request.author == seat.author.number else {
             return pair.refuse(link.session, "a partner has asked for the log of author \(request.author)", &work)
         }
         let end = Frontier(author: request.author, index: request.after, digest: request.digest)
         if end == held || link.underWay.contains(where: { $0.end == end }) { return acknowledge(end, &pair, work) }
-        guard end.index < state.last else { return stopOutrun(by: end, &pair, &work) }
+        guard end.index < state.last else { return fenceBehindPartner(by: end, &pair, &work) }
         pair.link?.unchecked = end
         work.turn.effectsAfterCommit.append(.partner(.read(link.session, after: end.index, maximumBytes: 0)))
     }
 
-    mutating func take(read entries: [[UInt8]], after: Frontier, _ pair: inout Partnership, _ work: inout TurnWork) {
+    mutating func take(read entries: [[UInt8]], after: Frontier, _ pair: inout Partnership, _ work: inout TurnContext) {
         guard entries.isEmpty else {
             let wanted = pair.link?.readsUpTo.take() ?? .max
             guard pair.link?.sent == after else { return }
@@ -104,11 +104,11 @@ extension Territory {
             return pair.send(entries, digest: digest, &work)
         }
         guard let end = pair.link?.unchecked, end.index == after.index else { return }
-        if end == after { acknowledge(end, &pair, work) } else { stopOutrun(by: end, &pair, &work) }
+        if end == after { acknowledge(end, &pair, work) } else { fenceBehindPartner(by: end, &pair, &work) }
     }
 
     /// Notes that the partner has this node's log up to this entry.
-    private func acknowledge(_ end: Frontier, _ pair: inout Partnership, _ work: TurnWork) {
+    private func acknowledge(_ end: Frontier, _ pair: inout Partnership, _ work: TurnContext) {
         guard var link = pair.link.take() else { return }
         // The partner's disk can be an older image. It then has less than it had acknowledged.
         if end.index < pair.pairing.acknowledged {
@@ -130,12 +130,12 @@ extension Territory {
         is kept
         """
 
-    /// The fence that `stopOutrun` has stored. The centre cannot see its cause, so only a new seat ends it.
-    var outrunFence: String? { state.fence?.hasSuffix(Self.outrun) == true ? state.fence : nil }
+    /// The fence that `fenceBehindPartner` has stored. The centre cannot see its cause, so only a new seat ends it.
+    var behindPartnerFence: String? { state.fence?.hasSuffix(Self.outrun) == true ? state.fence : nil }
 
     /// Ends this log, because the partner has entries of it that this node lacks. The next numbers of this seat may be
     /// issued already. As with copied files, the node delivers its entries, and gets a new seat.
-    private mutating func stopOutrun(by end: Frontier, _ pair: inout Partnership, _ work: inout TurnWork) {
+    private mutating func fenceBehindPartner(by end: Frontier, _ pair: inout Partnership, _ work: inout TurnContext) {
         let finding = end.index > state.last ? "ends at entry \(state.last), before" : "differs from"
         let reason =
             "the log of seat \(seat.seat) \(finding) the partner's copy of \(end.index) entries: " + Self.outrun
@@ -151,7 +151,7 @@ extension Territory {
     }
 
     /// Sends the entries that the partner lacks: those of this turn as they are, and earlier ones from the store.
-    func sendToPartner(_ pair: inout Partnership, _ work: inout TurnWork) {
+    func sendToPartner(_ pair: inout Partnership, _ work: inout TurnContext) {
         guard let link = pair.link, let sent = link.sent, sent.index < state.last, link.hasRoom, link.readsUpTo == nil
         else {
             return
@@ -169,14 +169,14 @@ extension Territory {
 }
 
 extension Partnership {
-    fileprivate mutating func catchUpAgain(_ work: TurnWork) {
+    fileprivate mutating func catchUpAgain(_ work: TurnContext) {
         goal = nil
         guard pairing.phase == .paired else { return }
         (pairing.phase, pairing.sinceMilliseconds) = (.catchingUp, work.moment.wallMilliseconds)
     }
 
     /// Sends the entries after the last sent one.
-    fileprivate mutating func send(_ entries: [[UInt8]], digest: Digest, _ work: inout TurnWork) {
+    fileprivate mutating func send(_ entries: [[UInt8]], digest: Digest, _ work: inout TurnContext) {
         guard let session = link?.session, let sent = link?.sent else { return }
         let end = Frontier(author: sent.author, index: sent.index + UInt64(entries.count), digest: digest)
         link?.sent = end

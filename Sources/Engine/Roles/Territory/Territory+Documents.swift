@@ -4,7 +4,7 @@ import Wire
 
 /// Registration of documents and accesses: each gets an address and a timestamp, and a document also gets a number.
 extension Territory {
-    mutating func submit(_ draft: Draft, _ work: inout TurnWork) -> SubmitOutcome {
+    mutating func submit(_ draft: Draft, _ work: inout TurnContext) -> SubmitOutcome {
         // A retried document keeps its number, whatever the node's state. A document that another territory registered
         // is not a retry, even if this node holds the record: it gets a number here for the same record.
         if let known = work.known(draft.identity), isOwn(known.at.author) {
@@ -98,7 +98,7 @@ extension Territory {
         author == seat.author || state.formers.contains { $0.author == author }
     }
 
-    mutating func record(_ entry: AccessEntry, for ticket: Ticket, _ work: inout TurnWork) {
+    mutating func record(_ entry: AccessEntry, for ticket: Ticket, _ work: inout TurnContext) {
         if let unavailability {
             work.turn.effectsAfterCommit.append(.answer(ticket, [.unavailable(unavailability)]))
             return
@@ -115,7 +115,7 @@ extension Territory {
 
     /// Appends the waiting start entry, which contains the salt of this run. It must precede every entry that is
     /// encrypted with that salt.
-    mutating func appendStart(_ work: inout TurnWork) {
+    mutating func appendStart(_ work: inout TurnContext) {
         guard hasSpace, let control = start else { return }
         start = nil
         do throws(WireError) {
@@ -126,13 +126,13 @@ extension Territory {
     }
 
     /// Appends an entry of the audit log.
-    mutating func append(_ body: Entry.Body, _ work: inout TurnWork) throws(WireError) {
+    mutating func append(_ body: Entry.Body, _ work: inout TurnContext) throws(WireError) {
         let stamp = state.stamp.next(now: work.moment.wallMilliseconds)
         try append(Entry(stamp: stamp, seen: state.downlink, body: body), indexed: nil, &work)
     }
 
     /// The only way into this node's log. Throws without a change if the entry would not decode.
-    mutating func append(_ entry: Entry, indexed: AppendedEntry.Indexed?, _ work: inout TurnWork) throws(WireError) {
+    mutating func append(_ entry: Entry, indexed: AppendedEntry.Indexed?, _ work: inout TurnContext) throws(WireError) {
         let bytes = try EntryCodec.encodeVerified(entry)
         state.last += 1
         state.digest = LogChain.digest(after: state.digest, bytes)

@@ -13,7 +13,7 @@ extension Territory {
     /// cannot decrypt the blocks of former seats, and the index has stale addresses.
     ///
     /// Unreadable entries stay in quarantine until their edition or key arrives. They do not block new documents.
-    var isMoving: Bool { canMove && !restoring.isMoveHeld }
+    var isMoving: Bool { canMove && !restoring.isMoveBlocked }
 
     private var canMove: Bool {
         state.aside > 0 && !state.awaitsDownlink && !state.mustRebuildIndex && restoring.trust == .confirmed && hasIndex
@@ -21,15 +21,15 @@ extension Territory {
 
     /// Asks the shell for the next quarantined entries, re-encrypted for the next free log indices. If the disk is
     /// full, `retryMoving` asks later.
-    mutating func continueMoving(_ work: inout TurnWork) {
+    mutating func continueMoving(_ work: inout TurnContext) {
         guard canMove, hasSpace else { return }
         appendStart(&work)
         restoring.moveAskedAt = work.moment.steadyMilliseconds
-        work.turn.immediateEffects.append(.moveAside)
+        work.turn.immediateEffects.append(.moveQuarantined)
     }
 
     /// Requests quarantined entries again after a timeout, for example because the disk was full.
-    mutating func retryMoving(_ work: inout TurnWork) {
+    mutating func retryMoving(_ work: inout TurnContext) {
         guard work.moment.steadyMilliseconds >= restoring.moveAskedAt + TerritoryLimits.moveAgainMilliseconds else {
             return
         }
@@ -39,13 +39,13 @@ extension Territory {
     /// Appends the quarantined entries that the shell has re-encrypted for the indices from `first` on.
     ///
     /// - Parameter entries: empty if no quarantined entry is readable. `retryMoving` then asks again.
-    mutating func take(moved entries: [MovedEntry], first: EntryIndex, _ work: inout TurnWork) {
+    mutating func take(moved entries: [MovedEntry], first: EntryIndex, _ work: inout TurnContext) {
         guard !entries.isEmpty else {
-            if !restoring.isMoveHeld {
+            if !restoring.isMoveBlocked {
                 work.turn.remarks.append(
                     "\(state.aside) entries cannot be read and stay in quarantine: see `esep node status`")
             }
-            restoring.isMoveHeld = true
+            restoring.isMoveBlocked = true
             return
         }
         // If another entry was appended at `first` meanwhile, the shell must re-encrypt for later indices.
@@ -55,8 +55,8 @@ extension Territory {
                 let to = try moved.stands == nil ? append(moved, &work) : moved.stands
                 work.turn.moved.append(MovedRow(row: moved.row, to: to))
             } catch {
-                if !restoring.isMoveHeld { work.turn.remarks.append("an entry cannot be moved: \(error)") }
-                restoring.isMoveHeld = true
+                if !restoring.isMoveBlocked { work.turn.remarks.append("an entry cannot be moved: \(error)") }
+                restoring.isMoveBlocked = true
                 return
             }
             state.aside -= min(state.aside, 1)
@@ -69,7 +69,7 @@ extension Territory {
         continueMoving(&work)
     }
 
-    private mutating func append(_ moved: MovedEntry, _ work: inout TurnWork) throws(WireError) -> LogAddress? {
+    private mutating func append(_ moved: MovedEntry, _ work: inout TurnContext) throws(WireError) -> LogAddress? {
         let numbering = (serials, state.counters)
         let at = LogAddress(author: seat.author, index: state.last + 1)
         let entry = moved.entry

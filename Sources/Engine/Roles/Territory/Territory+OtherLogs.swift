@@ -45,18 +45,18 @@ extension Territory {
         }
     }
 
-    func copy(of author: UInt32) -> FormerProgress? {
+    func copy(of author: UInt32) -> LogCopyProgress? {
         state.formers.first { $0.author.number == author && $0.kind != .continued }
     }
 
     /// Returns the last entry that the copy and the centre's log are known to share.
-    func shared(_ copy: FormerProgress) -> Frontier { copy.frontier ?? genesis(of: copy.author.number) }
+    func shared(_ copy: LogCopyProgress) -> Frontier { copy.frontier ?? genesis(of: copy.author.number) }
 
     private func genesis(of author: UInt32) -> Frontier {
         Frontier(author: author, index: 0, digest: LogChain.genesis(cluster: seat.cluster, author: author).digest)
     }
 
-    private mutating func keep(_ copy: FormerProgress, _ work: inout TurnWork) {
+    private mutating func keep(_ copy: LogCopyProgress, _ work: inout TurnContext) {
         guard !state.formers.contains(copy) else { return }
         state.formers = (state.formers.filter { $0.author != copy.author } + [copy]).sorted { $0.author < $1.author }
         work.turn.formers = state.formers
@@ -64,14 +64,14 @@ extension Territory {
 
     // MARK: The centre's list
 
-    mutating func take(_ logs: [TerritoryLog], _ work: inout TurnWork) {
+    mutating func take(_ logs: [TerritoryLog], _ work: inout TurnContext) {
         others.list = logs.filter { $0.author != seat.author.number }
         for place in others.list.indices { others.list[place].keys = [] }
         // The centre sends keys once in a session, so the session ends with the next turn that has space.
         guard hasSpace else { return others.delivery.hasMissedList = true }
         for log in logs where log.author != seat.author.number {
             guard var copy = copy(of: log.author) ?? beginCopy(of: log, &work) else { continue }
-            let kind: FormerProgress.Kind = log.state == .ended ? .ended : .partner
+            let kind: LogCopyProgress.Kind = log.state == .ended ? .ended : .partner
             if (copy.kind, copy.key) != (kind, log.key) { work.turn.isDurable = true }
             (copy.kind, copy.name, copy.key) = (kind, log.name, log.key)
             // The goal is stored, so that an interrupted first copy is still known as incomplete offline.
@@ -81,10 +81,10 @@ extension Territory {
         }
     }
 
-    private func beginCopy(of log: TerritoryLog, _ work: inout TurnWork) -> FormerProgress? {
+    private func beginCopy(of log: TerritoryLog, _ work: inout TurnContext) -> LogCopyProgress? {
         guard log.hasKeys, !isOwn(AuthorNumber(log.author)) else { return nil }
         work.turn.remarks.append("this node keeps a copy of the log of \(log.name), seat \(log.seat)")
-        return FormerProgress(
+        return LogCopyProgress(
             author: AuthorNumber(log.author), seat: log.seat, held: 0, digest: genesis(of: log.author).digest, local: 0,
             goal: 0, told: 0)
     }
@@ -100,7 +100,7 @@ extension Territory {
     }
 
     /// Compares the copies with the centre's frontiers, and requests the entries that are needed for that or missing.
-    mutating func followCentre(_ work: inout TurnWork) {
+    mutating func reconcileCopies(_ work: inout TurnContext) {
         guard hasSpace, hasIndex else { return }
         for log in others.list where !state.mustRebuildIndex {
             guard var copy = copy(of: log.author) else { continue }
@@ -117,7 +117,7 @@ extension Territory {
         }
     }
 
-    private mutating func compare(_ copy: inout FormerProgress, with log: TerritoryLog, _ work: inout TurnWork) {
+    private mutating func compare(_ copy: inout LogCopyProgress, with log: TerritoryLog, _ work: inout TurnContext) {
         let end = log.frontier
         let at = LogAddress(author: copy.author, index: end.index)
         let digest = end == shared(copy) ? end.digest : end.index == copy.held ? copy.digest : work.digests[at]
@@ -133,7 +133,7 @@ extension Territory {
     }
 
     /// Returns the entry after which the centre must send its log; nil if nothing is needed now.
-    private mutating func missing(of copy: FormerProgress, _ log: TerritoryLog, now: UInt64) -> Frontier? {
+    private mutating func missing(of copy: LogCopyProgress, _ log: TerritoryLog, now: UInt64) -> Frontier? {
         if others.differing.contains(log.author) {
             return shared(copy).index < log.frontier.index ? shared(copy) : nil
         }
@@ -151,7 +151,7 @@ extension Territory {
     // MARK: The centre's entries
 
     /// Stores entries of another log that the centre has sent, or compares them with the copy.
-    mutating func take(fetched batch: Batch, _ work: inout TurnWork) {
+    mutating func take(fetched batch: Batch, _ work: inout TurnContext) {
         if others.isAsking { restoring.batchSize.adapt(to: work.steady - min(work.steady, restoring.askedAt)) }
         others.isAsking = false
         guard var copy = copy(of: batch.author), hasSpace, !state.mustRebuildIndex, !batch.entries.isEmpty else {
@@ -171,7 +171,7 @@ extension Territory {
     }
 
     /// Advances the shared part of a copy through a batch, and truncates the copy at the first entry that differs.
-    private mutating func compare(_ copy: inout FormerProgress, with batch: Batch, _ work: inout TurnWork) {
+    private mutating func compare(_ copy: inout LogCopyProgress, with batch: Batch, _ work: inout TurnContext) {
         var common = shared(copy)
         guard batch.first <= common.index + 1, work.localFirst == LogAddress(author: copy.author, index: batch.first)
         else { return }
@@ -189,7 +189,7 @@ extension Territory {
 
     /// Quarantines the entries of a copy that the centre will never accept. The index has their addresses, so the node
     /// restarts, and then moves them into its own log.
-    private mutating func cut(_ copy: inout FormerProgress, after common: Frontier, _ work: inout TurnWork) {
+    private mutating func cut(_ copy: inout LogCopyProgress, after common: Frontier, _ work: inout TurnContext) {
         copy.setAside(after: common.index, &work)
         (copy.held, copy.digest, copy.frontier) = (common.index, common.digest, common)
         others.differing.remove(common.author)

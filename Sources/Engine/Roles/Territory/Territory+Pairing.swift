@@ -5,16 +5,16 @@ import Uplink
 extension Territory {
     /// Exchanges entries, decides the phase and releases answers. It runs after all inputs, so an acknowledgement that
     /// waited behind a long turn still counts.
-    mutating func settlePartnership(_ work: inout TurnWork) {
+    mutating func settlePartnership(_ work: inout TurnContext) {
         guard var pair = partnership.take() else { return }
         defer { partnership = pair }
         holdAnswers(&pair, &work)
-        askPartner(&pair, &work)
+        requestPartnerEntries(&pair, &work)
         // The node registers nothing before its index is complete, so the startup timeout begins then.
         if !hasIndex, pair.isStarting { pair.heardAt = work.steady }
         pair.held.release(upTo: pair.pairing.acknowledged, into: &work.turn.effectsAfterCommit)
         decidePhase(&pair, &work)
-        journalPhase(&pair, &work)
+        auditPhase(&pair, &work)
         sendToPartner(&pair, &work)
         if let reason = withholding(pair) {
             // The centre's copy is a second copy, too.
@@ -25,7 +25,7 @@ extension Territory {
         }
     }
 
-    private func holdAnswers(_ pair: inout Partnership, _ work: inout TurnWork) {
+    private func holdAnswers(_ pair: inout Partnership, _ work: inout TurnContext) {
         var others: [TerritoryTurn.EffectAfterCommit] = []
         for effect in work.turn.effectsAfterCommit {
             switch effect {
@@ -40,15 +40,17 @@ extension Territory {
 
     /// Returns why numbers without a second copy are not shown; nil if they wait or are shown.
     private func withholding(_ pair: Partnership) -> String? {
-        if pair.isOutrun { return "the partner has other entries of this log, so the number may be in use already" }
+        if pair.isBehindPartner {
+            return "the partner has other entries of this log, so the number may be in use already"
+        }
         guard pair.settings.requiresCopy, !pair.holdsAnswers else { return nil }
         return "two copies are required, and the partner has not stored the document"
     }
 
-    private func decidePhase(_ pair: inout Partnership, _ work: inout TurnWork) {
+    private func decidePhase(_ pair: inout Partnership, _ work: inout TurnContext) {
         let limit = PartnerLimits.waitMilliseconds
         let isLate = pair.holdsAnswers && pair.held.oldest.map { work.steady >= $0 + limit } ?? false
-        if isLate || work.steady >= pair.heardAt + limit || pair.isOutrun {
+        if isLate || work.steady >= pair.heardAt + limit || pair.isBehindPartner {
             guard pair.pairing.phase != .alone else { return pair.remark(&work) }
             if pair.holdsAnswers { pair.rest.noteLoss(now: work.steady) }
             if pair.link != nil || pair.pairing.reason == nil { pair.pairing.reason = Self.silence }
@@ -73,7 +75,7 @@ extension Territory {
     }
 
     /// Appends an audit entry for a new phase. While numbers have one copy, each phase gets one entry at most.
-    private mutating func journalPhase(_ pair: inout Partnership, _ work: inout TurnWork) {
+    private mutating func auditPhase(_ pair: inout Partnership, _ work: inout TurnContext) {
         let phase = pair.pairing.phase
         guard !pair.journalled.contains(phase), phase != .catchingUp || pair.link?.sent != nil else { return }
         guard unavailability == nil, hasIndex, clock.fault == nil else { return }
@@ -101,7 +103,7 @@ extension Pairing {
 }
 
 extension Partnership {
-    fileprivate mutating func enter(_ phase: Pairing.Phase, _ work: inout TurnWork) {
+    fileprivate mutating func enter(_ phase: Pairing.Phase, _ work: inout TurnContext) {
         if pairing.phase == .paired || phase == .paired { pairing.sinceMilliseconds = work.moment.wallMilliseconds }
         pairing.phase = phase
         if phase == .paired {
@@ -111,7 +113,7 @@ extension Partnership {
         remark(&work)
     }
 
-    fileprivate mutating func remark(_ work: inout TurnWork) {
+    fileprivate mutating func remark(_ work: inout TurnContext) {
         guard pairing.phase == .alone, let reason = pairing.reason, reason != remarked else { return }
         remarked = reason
         let effect = settings.requiresCopy ? "documents are refused" : "new numbers have one copy"

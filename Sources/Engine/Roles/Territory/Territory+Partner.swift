@@ -20,12 +20,12 @@ extension Territory {
         return .readOnly("two copies are required, and \(reason). Start the partner, or set `--copies 1`")
     }
 
-    mutating func startPartnership(life: UInt64, _ work: TurnWork) {
+    mutating func startPartnership(life: UInt64, _ work: TurnContext) {
         let partners = state.formers.filter { $0.kind == .partner }
         partnership?.life = life
         partnership?.isStarting = !partners.isEmpty
-        if let outrunFence {
-            partnership?.outrun = outrunFence
+        if let behindPartnerFence {
+            partnership?.outrun = behindPartnerFence
             restoring.trust = .copied
         }
         partnership?.heardAt = work.steady
@@ -33,7 +33,7 @@ extension Territory {
         partnership?.pairing.acknowledged = min(state.last, partners.map(\.acknowledged).max() ?? 0)
     }
 
-    mutating func take(_ input: PartnerInput, _ work: inout TurnWork) {
+    mutating func take(_ input: PartnerInput, _ work: inout TurnContext) {
         guard var pair = partnership.take() else {
             guard case .shows(let ticket, _) = input else { return }
             let end = LogAddress(author: seat.author, index: state.last)
@@ -61,7 +61,7 @@ extension Territory {
         }
     }
 
-    private mutating func tick(_ pair: inout Partnership, _ work: inout TurnWork) {
+    private mutating func tick(_ pair: inout Partnership, _ work: inout TurnContext) {
         for connection in pair.greetings where work.steady >= connection.openedAt + UplinkLimits.deadMilliseconds {
             pair.close(connection.session, because: "the other node has sent no hello", &work)
         }
@@ -90,7 +90,7 @@ extension Territory {
     // MARK: Sessions
 
     private func greet(
-        _ connection: PartnerConnection, _ level: Level, _ pair: inout Partnership, _ work: inout TurnWork
+        _ connection: PartnerConnection, _ level: Level, _ pair: inout Partnership, _ work: inout TurnContext
     ) {
         guard level >= .fifth else {
             // An older version cannot read a refusal.
@@ -111,7 +111,7 @@ extension Territory {
     }
 
     private mutating func take(
-        _ message: PartnerMessage, from session: Session, _ pair: inout Partnership, _ work: inout TurnWork
+        _ message: PartnerMessage, from session: Session, _ pair: inout Partnership, _ work: inout TurnContext
     ) {
         let greeting = pair.greetings.first { $0.session == session }
         guard greeting != nil || pair.link?.session == session else { return }
@@ -128,7 +128,7 @@ extension Territory {
     }
 
     private func take(
-        _ hello: PartnerHello, on connection: PartnerConnection, _ pair: inout Partnership, _ work: inout TurnWork
+        _ hello: PartnerHello, on connection: PartnerConnection, _ pair: inout Partnership, _ work: inout TurnContext
     ) {
         let stranger = refusal(of: hello, key: connection.key)
         if let refusal = stranger ?? pair.outrun ?? refusal(of: hello, beside: pair.link, work.steady) {
@@ -189,13 +189,13 @@ extension Territory {
 }
 
 extension Partnership {
-    mutating func noteAnswer(_ work: TurnWork) {
+    mutating func noteAnswer(_ work: TurnContext) {
         heardAt = work.steady
         pairing.heardMilliseconds = work.moment.wallMilliseconds
     }
 
     /// Warns if the clocks differ. Replication continues, because the other clock changes nothing in this node's log.
-    fileprivate mutating func noteClock(_ wall: UInt64, _ work: inout TurnWork) {
+    fileprivate mutating func noteClock(_ wall: UInt64, _ work: inout TurnContext) {
         let lead = Int64(clamping: wall) - Int64(clamping: work.moment.wallMilliseconds)
         let isOff = lead.magnitude > ClockWatch.remarkMilliseconds
         if isOff, pairing.clockOffset == nil {
@@ -207,13 +207,13 @@ extension Partnership {
     }
 
     /// Sends the reason to the other node, and closes the connection.
-    mutating func refuse(_ session: Session, _ reason: String, _ work: inout TurnWork) {
+    mutating func refuse(_ session: Session, _ reason: String, _ work: inout TurnContext) {
         work.send(.refused(reason), to: session)
         close(session, because: reason, isFault: true, &work)
     }
 
     /// - Parameter isFault: true if the next session would probably end in the same way.
-    mutating func close(_ session: Session, because reason: String, isFault: Bool = false, _ work: inout TurnWork) {
+    mutating func close(_ session: Session, because reason: String, isFault: Bool = false, _ work: inout TurnContext) {
         work.turn.effectsAfterCommit.append(.partner(.close(session, reason: reason)))
         forget(session, because: reason)
         guard isFault else { return }
@@ -234,7 +234,7 @@ extension Partnership {
     }
 }
 
-extension TurnWork {
+extension TurnContext {
     var steady: UInt64 { moment.steadyMilliseconds }
 
     mutating func send(_ message: PartnerMessage, to session: Session) {

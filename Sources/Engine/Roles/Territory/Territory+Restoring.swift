@@ -10,7 +10,7 @@ extension Territory {
 
     /// Handles the centre's refusal of this log. A second copy of a directory waits for an operator, who decides which
     /// copy continues.
-    mutating func takeRefusal(_ refusal: Refusal, _ work: inout TurnWork) {
+    mutating func takeRefusal(_ refusal: Refusal, _ work: inout TurnContext) {
         switch refusal.code {
         case .behind: prepareReseat(.behind, &work)
         case .diverged: prepareReseat(.diverged, &work)
@@ -24,14 +24,14 @@ extension Territory {
         startServing(unconfirmedBecause: nil, &work)
     }
 
-    mutating func prepareReseat(_ cause: Reseat.Cause, _ work: inout TurnWork) {
+    mutating func prepareReseat(_ cause: Reseat.Cause, _ work: inout TurnContext) {
         guard !state.isCloned else { return }
         restoring.cause = cause
         if restoring.seed == nil { work.turn.immediateEffects.append(.drawSeed) }
     }
 
     /// Starts a session with a hello, or with the request for a new seat.
-    mutating func openSession(_ hello: Hello, _ work: inout TurnWork) {
+    mutating func openSession(_ hello: Hello, _ work: inout TurnContext) {
         let now = work.moment.steadyMilliseconds
         restoring.isAsking = false
         restoring.batchSize = BatchSize()
@@ -41,7 +41,7 @@ extension Territory {
     }
 
     /// Returns the request for a new seat; nil if none is needed or possible now.
-    func reseat(_ work: TurnWork) -> Reseat? {
+    func reseat(_ work: TurnContext) -> Reseat? {
         guard let cause = restoring.cause, let seed = restoring.seed, !state.isCloned else { return nil }
         return Reseat(
             cluster: seat.cluster, version: UplinkLimits.version, author: seat.author.number,
@@ -61,10 +61,10 @@ extension Territory {
     }
 
     /// Requests the next missing batch of a former log. The centre must have confirmed this node's own log before.
-    mutating func askFormer(_ work: inout TurnWork) {
+    mutating func requestFormerEntries(_ work: inout TurnContext) {
         guard let session, !restoring.isAsking else { return }
-        if state.formers.setAsideEnds(&work), state.hasAllFormerLogs {
-            return leaveWhole(session, &work)
+        if state.formers.quarantineTails(&work), state.hasAllFormerLogs {
+            return reconnectForDownlink(session, &work)
         }
         // Entries that come back can refer to any former log. So all stored entries are compared before new ones are
         // stored.
@@ -89,14 +89,14 @@ extension Territory {
         return nil
     }
 
-    mutating func take(former batch: Batch, _ work: inout TurnWork) {
+    mutating func take(former batch: Batch, _ work: inout TurnContext) {
         guard let session, restoring.isAsking, place(of: batch) != nil else { return }
         restoring.isAsking = false
         restoring.batchSize.adapt(
             to: work.moment.steadyMilliseconds - min(work.moment.steadyMilliseconds, restoring.askedAt))
         if let fault = store(former: batch, &work) { return leave(session, fault, &work) }
-        guard state.hasAllFormerLogs else { return askFormer(&work) }
-        leaveWhole(session, &work)
+        guard state.hasAllFormerLogs else { return requestFormerEntries(&work) }
+        reconnectForDownlink(session, &work)
     }
 
     /// Returns the position of the batch's log in `formers`; nil if the node waits for no entries of it.
@@ -105,7 +105,7 @@ extension Territory {
     }
 
     /// Stores entries of a former log from the connection or from a receipt. Returns the reason if that fails.
-    mutating func store(former batch: Batch, _ work: inout TurnWork) -> String? {
+    mutating func store(former batch: Batch, _ work: inout TurnContext) -> String? {
         guard let place = place(of: batch) else { return nil }
         var log = state.formers[place]
         if batch.first == 1, log.held > 0 {
@@ -126,7 +126,7 @@ extension Territory {
     }
 
     /// Closes the session once all former logs have arrived. Its hello declined the downlink, so a new one is needed.
-    mutating func leaveWhole(_ session: Session, _ work: inout TurnWork) {
+    mutating func reconnectForDownlink(_ session: Session, _ work: inout TurnContext) {
         work.turn.remarks.append("this node has all former logs of \(seat.territory)")
         leave(session, "all former logs are here: the next session starts the downlink", &work)
     }
@@ -136,7 +136,7 @@ extension Territory {
     /// case the centre sends them again later.
     ///
     /// - Returns: false if an entry cannot be decoded. The entries before it are stored.
-    private mutating func take(former batch: Batch, of log: inout FormerProgress, _ work: inout TurnWork) -> Bool {
+    private mutating func take(former batch: Batch, of log: inout LogCopyProgress, _ work: inout TurnContext) -> Bool {
         let before = log.held
         let waits = state.formers.contains { $0.author != log.author && $0.kind == .continued && !$0.isCompared }
         var isReadable = true
@@ -157,7 +157,8 @@ extension Territory {
     }
 
     /// Stores the entry after the last one that is held.
-    private mutating func take(former bytes: [UInt8], of log: inout FormerProgress, _ work: inout TurnWork) -> Bool {
+    private mutating func take(former bytes: [UInt8], of log: inout LogCopyProgress, _ work: inout TurnContext) -> Bool
+    {
         guard let entry = try? EntryCodec.decode(bytes) else { return false }
         let at = LogAddress(author: log.author, index: log.held + 1)
         let indexed = formerDocument(entry, at: at, log, work)
@@ -170,7 +171,7 @@ extension Territory {
     }
 
     private func formerDocument(
-        _ entry: Entry, at: LogAddress, _ log: FormerProgress, _ work: TurnWork
+        _ entry: Entry, at: LogAddress, _ log: LogCopyProgress, _ work: TurnContext
     ) -> AppendedEntry.Indexed? {
         guard case .document(let document) = entry.body else { return nil }
         var before = work.current(document.record)
@@ -186,19 +187,19 @@ extension Territory {
     }
 
     /// True if the index may contain quarantined documents. Other persons' documents can now have their addresses.
-    package var mayKnowSetAside: Bool { !state.formers.isEmpty && (state.awaitsDownlink || state.mustRebuildIndex) }
+    package var mayIndexQuarantined: Bool { !state.formers.isEmpty && (state.awaitsDownlink || state.mustRebuildIndex) }
 
     // MARK: Downlink after a new seat
 
     /// Sets the downlink position that the node must reach before it decrypts earlier blocks. A person's data may have
     /// been destroyed since the copy was made.
-    mutating func awaitDownlink(through downlinkLast: DownlinkPosition, _ work: inout TurnWork) {
+    mutating func awaitDownlink(through downlinkLast: DownlinkPosition, _ work: inout TurnContext) {
         guard state.awaitsDownlink, state.hasAllFormerLogs else { return }
         restoring.downlinkGoal = downlinkLast
         finishDownlinkWait(&work)
     }
 
-    mutating func finishDownlinkWait(_ work: inout TurnWork) {
+    mutating func finishDownlinkWait(_ work: inout TurnContext) {
         guard state.awaitsDownlink, let goal = restoring.downlinkGoal, state.downlink >= goal else { return }
         restoring.downlinkGoal = nil
         state.awaitsDownlink = false
@@ -225,5 +226,5 @@ struct Restoring: Sendable {
     var downlinkGoal: DownlinkPosition?
     var moveAskedAt: UInt64 = 0
     /// True once all remaining quarantined entries are unreadable.
-    var isMoveHeld = false
+    var isMoveBlocked = false
 }

@@ -36,7 +36,7 @@ package struct Territory: Sendable {
     var uplink: UplinkSender
     var dialling = DialPlan()
     /// Bandwidth cap that the centre sets for this territory.
-    package var cap: LineCap { uplink.cap }
+    package var cap: BandwidthCap { uplink.cap }
 
     package var stalledSeconds: UInt64? { uplink.stalledSeconds }
     package var logRefusal: String? { uplink.logRefusal }
@@ -54,7 +54,7 @@ package struct Territory: Sendable {
     private(set) var hasIndex: Bool
     private var probedAt: UInt64 = 0
     var clock = ClockWatch()
-    var serials: SerialPlaces
+    var serials: SerialCounterIndex
     /// Difference of the centre's clock from this node's at the last contact, in milliseconds.
     package internal(set) var clockOffset: Int64?
 
@@ -82,7 +82,7 @@ package struct Territory: Sendable {
             held: Frontier(author: seat.author.number, index: state.last, digest: state.digest),
             acknowledged: Frontier(
                 author: seat.author.number, index: state.frontier, digest: state.frontierDigest))
-        serials = SerialPlaces(of: self.state.counters)
+        serials = SerialCounterIndex(of: self.state.counters)
     }
 
     /// Returns the state of a node without entries.
@@ -116,7 +116,7 @@ package struct Territory: Sendable {
             case .moved(_, let entries):
                 for case .document(let document) in entries.map(\.entry.body) { identities += document.indexReads }
             case .started, .access, .linkUp, .linkDown, .dialDue, .called, .traffic, .received, .partialMessage,
-                .capped, .toldRead, .carriedMessage,
+                .capped, .receivedNumbersRead, .carriedMessage,
                 .space, .tick, .seed, .clockHeard, .clockTrusted, .indexed, .partner:
                 continue
             }
@@ -126,7 +126,7 @@ package struct Territory: Sendable {
 
     /// Processes the inputs. `rows` holds the results of `reads(for:)`.
     package mutating func step(_ inputs: [TerritoryInput], rows: TerritoryRows, at moment: Moment) -> TerritoryTurn {
-        var work = TurnWork(rows: rows, moment: moment, before: state)
+        var work = TurnContext(rows: rows, moment: moment, before: state)
         work.localFirst = formerReads(for: inputs)?.first
         if let remark = clock.remark(behind: state.stamp.milliseconds, moment) { work.turn.remarks.append(remark) }
         judgeClock(&work)
@@ -137,10 +137,10 @@ package struct Territory: Sendable {
             }
             take(input, &work)
         }
-        tendOtherLogs(&work)
+        syncOtherLogs(&work)
         settlePartnership(&work)
         perform(uplink.appended(to: held), &work)
-        if let taken = work.takenUpTo, let session {
+        if let taken = work.downlinkToAcknowledge, let session {
             work.turn.effectsAfterCommit.append(.send(session, .downlinkTaken(position: taken)))
         }
         requestSeatIfCopied(&work)
@@ -148,14 +148,14 @@ package struct Territory: Sendable {
         return work.turn
     }
 
-    private func isFull(_ work: TurnWork, before input: TerritoryInput) -> Bool {
+    private func isFull(_ work: TurnContext, before input: TerritoryInput) -> Bool {
         guard case .submit(_, let drafts) = input else { return false }
         if !work.copied.isEmpty, drafts.contains(where: { work.copied.contains($0.identity) }) { return true }
         guard work.drafts > 0 else { return false }
         return work.drafts + drafts.count > TerritoryLimits.turnDrafts || work.bytes >= TerritoryLimits.turnBytes
     }
 
-    private mutating func take(_ input: TerritoryInput, _ work: inout TurnWork) {
+    private mutating func take(_ input: TerritoryInput, _ work: inout TurnContext) {
         uplink.isRestoring = state.isRestoring
         switch input {
         case .started(let nonceSalt, let software):
@@ -175,7 +175,7 @@ package struct Territory: Sendable {
         case .access(let ticket, let entry):
             record(entry, for: ticket, &work)
         case .linkUp, .linkDown, .dialDue, .called, .traffic, .received, .partialMessage, .capped, .logRead,
-            .digestRead, .toldRead, .copyRead:
+            .digestRead, .receivedNumbersRead, .copyRead:
             takeLink(input, &work)
         case .carried(let ticket, let frontier, let downlink):
             takeCarried(ticket, frontier, downlink, &work)
@@ -207,7 +207,7 @@ package struct Territory: Sendable {
         }
     }
 
-    private mutating func tick(_ work: inout TurnWork) {
+    private mutating func tick(_ work: inout TurnContext) {
         let (now, wall) = (work.moment.steadyMilliseconds, work.moment.wallMilliseconds)
         perform(uplink.tick(now: now, wallMilliseconds: wall), &work)
         retryMoving(&work)
@@ -251,12 +251,12 @@ package struct Territory: Sendable {
 
     // MARK: Clock
 
-    mutating func judgeClock(_ work: inout TurnWork) {
+    mutating func judgeClock(_ work: inout TurnContext) {
         if let remark = clock.judge(last: state.stamp.milliseconds, work.moment) { work.turn.remarks.append(remark) }
     }
 
     /// Compares this machine's clock with the centre's.
-    mutating func noteTime(ofCentre wall: UInt64, _ work: inout TurnWork) {
+    mutating func noteTime(ofCentre wall: UInt64, _ work: inout TurnContext) {
         clock.heard(wall, work.moment)
         judgeClock(&work)
         clockOffset = Int64(clamping: wall) - Int64(clamping: work.moment.wallMilliseconds)

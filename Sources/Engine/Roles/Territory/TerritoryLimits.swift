@@ -8,7 +8,7 @@ package enum TerritoryLimits {
     package static let probeMilliseconds: UInt64 = 1_000
     /// Maximum time that a node waits for the centre after a start before it assigns numbers. A hello on a connection
     /// with a round trip of 600 ms takes less, and a clerk can wait that long.
-    package static let firstWordMilliseconds: UInt64 = 5_000
+    package static let startupWaitMilliseconds: UInt64 = 5_000
     /// Lag of the clock behind the last timestamp from which the operator is warned.
     package static let clockRemarkMilliseconds: UInt64 = 5_000
     /// Time without an answer after which quarantined entries are requested again.

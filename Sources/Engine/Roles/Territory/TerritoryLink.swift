@@ -4,7 +4,7 @@ import Vault
 import Wire
 
 extension Territory {
-    mutating func takeLink(_ input: TerritoryInput, _ work: inout TurnWork) {
+    mutating func takeLink(_ input: TerritoryInput, _ work: inout TurnContext) {
         let now = work.moment.steadyMilliseconds
         switch input {
         case .linkUp(let newer):
@@ -18,7 +18,7 @@ extension Territory {
             perform(uplink.appended(to: held), &work)
             openSession(hello(work), &work)
         case .linkDown(let lost) where lost == session:
-            clock.lostLine()
+            clock.lostConnection()
             dialAgain(&work)
             startServing(unconfirmedBecause: "the connection to the centre closed before the first answer", &work)
         case .dialDue(let known) where session == nil: perform(dialling.begin(known, now: now, cap: cap), &work)
@@ -35,7 +35,7 @@ extension Territory {
             perform(uplink.received(message, now: now), &work)
         case .logRead(let from, let first, let entries) where from == session:
             send(own: entries, first: first, &work)
-        case .toldRead(let from, let told) where from == session:
+        case .receivedNumbersRead(let from, let told) where from == session:
             for message in told { work.turn.effectsAfterCommit.append(.send(from, .told(message))) }
         case .copyRead(let from, let first, let entries) where from == session: carry(entries, first: first, &work)
         case .digestRead(let from, let own) where from == session:
@@ -46,14 +46,14 @@ extension Territory {
         }
     }
 
-    private func hello(_ work: TurnWork) -> Hello {
+    private func hello(_ work: TurnContext) -> Hello {
         Hello(
             cluster: seat.cluster, version: UplinkLimits.version, author: seat.author.number, last: state.last,
             digest: state.digest, pass: state.pass, downlink: helloDownlink,
             wallMilliseconds: work.moment.wallMilliseconds, checkpoint: state.checkpoint)
     }
 
-    mutating func perform(_ actions: [UplinkSender.Action], _ work: inout TurnWork) {
+    mutating func perform(_ actions: [UplinkSender.Action], _ work: inout TurnContext) {
         for action in actions {
             guard let session else { return }
             switch action {
@@ -69,10 +69,10 @@ extension Territory {
             case .acknowledged(let frontier):
                 state.keep(frontier)
                 // The centre has accepted entries of this log, so an earlier refusal no longer applies.
-                state.fence = outrunFence
+                state.fence = behindPartnerFence
                 state.isCloned = false
                 startServing(unconfirmedBecause: nil, &work)
-                askFormer(&work)
+                requestFormerEntries(&work)
             case .welcomed(let wall, let downlinkLast):
                 noteTime(ofCentre: wall, &work)
                 awaitDownlink(through: downlinkLast, &work)
@@ -96,7 +96,7 @@ extension Territory {
         }
     }
 
-    mutating func leave(_ left: Session, _ reason: String, _ work: inout TurnWork) {
+    mutating func leave(_ left: Session, _ reason: String, _ work: inout TurnContext) {
         work.turn.effectsAfterCommit.append(.close(left, reason: reason))
         work.turn.remarks.append("the connection to the centre is closed: \(reason)")
         dialAgain(&work)
@@ -104,18 +104,18 @@ extension Territory {
 
     // MARK: Downlink
 
-    private mutating func take(_ downlink: Downlink, _ work: inout TurnWork) {
+    private mutating func take(_ downlink: Downlink, _ work: inout TurnContext) {
         guard let session else { return }
         if let refusal = store(downlink, &work) { return leave(session, refusal, &work) }
         // Acknowledges only items that this connection has sent. A receipt file may have brought later ones.
-        work.takenUpTo = min(state.downlink, downlink.first + UInt64(downlink.items.count) - 1)
+        work.downlinkToAcknowledge = min(state.downlink, downlink.first + UInt64(downlink.items.count) - 1)
     }
 
     /// Stores the new items of a downlink message.
     ///
     /// - Returns: the reason why an item cannot be stored; nil if all are stored. The items before the faulty one are
     ///   stored.
-    mutating func store(_ downlink: Downlink, _ work: inout TurnWork) -> String? {
+    mutating func store(_ downlink: Downlink, _ work: inout TurnContext) -> String? {
         guard downlink.first <= state.downlink + 1 else {
             return "downlink item \(downlink.first) arrived, but \(state.downlink + 1) was expected"
         }

@@ -24,13 +24,14 @@ package enum TerritoryInput: Sendable {
     /// Part of a message has arrived.
     case partialMessage(Session)
     /// Bandwidth cap for this connection. The centre sends it before the welcome.
-    case capped(Session, LineCap)
+    case capped(Session, BandwidthCap)
     /// Entries of this node's log from `first` on, as requested or as many as exist. Answers `readLog`.
     case logRead(Session, first: EntryIndex, entries: [[UInt8]])
     /// The chained digest after the requested entry. Answers `readDigest`.
     case digestRead(Session, Frontier)
-    /// Confirmed numbers of own entries, for a recovered centre, in one or more messages. Answers `readTold`.
-    case toldRead(Session, [ReceivedNumbers])
+    /// Confirmed numbers of own entries, for a recovered centre, in one or more messages. Answers
+    /// `readReceivedNumbers`.
+    case receivedNumbersRead(Session, [ReceivedNumbers])
     /// Entries of the copy of another node's log. Answers `CopyRead.entries`.
     case copyRead(Session, first: LogAddress, entries: [[UInt8]])
     /// A receipt that arrived as a file: the centre's frontier and downlink items. The caller has compared the digest
@@ -42,7 +43,7 @@ package enum TerritoryInput: Sendable {
     case space(Bool)
     /// The stored seed of a new author's key tree. Answers `drawSeed`.
     case seed(Secret)
-    /// Quarantined entries, re-encrypted for the log indices from `first` on. Answers `moveAside`.
+    /// Quarantined entries, re-encrypted for the log indices from `first` on. Answers `moveQuarantined`.
     case moved(first: EntryIndex, [MovedEntry])
     /// Time of the centre's clock, from a node of the centre to which no connection can be opened.
     case clockHeard(wallMilliseconds: UInt64)
@@ -59,7 +60,8 @@ package struct TerritoryRows: Sendable {
     package var documents: [RecordID: KnownDocument]
     /// Entries in the range of `formerReads`.
     package var local: [[UInt8]]
-    /// Documents whose indexed address now holds a different entry. Looked up only while `Territory.mayKnowSetAside`.
+    /// Documents whose indexed address now holds a different entry. Looked up only while
+    /// `Territory.mayIndexQuarantined`.
     package var setAside: Set<RecordID>
     /// Chained digests after the entries that `copyReads` names.
     package var digests: [LogAddress: Digest]
@@ -90,7 +92,7 @@ package struct TerritoryTurn: Sendable {
     /// New addresses of quarantined entries. `appended` holds the entries.
     package var moved: [MovedRow] = []
     /// Progress of the former logs, if it has changed.
-    package var formers: [FormerProgress] = []
+    package var formers: [LogCopyProgress] = []
     /// Keys of other nodes of the territory. They are in the keyring before the turn is committed.
     package var keys: [Reseated.Key] = []
     /// State to store in the same transaction; nil if it has not changed.
@@ -124,8 +126,8 @@ extension TerritoryTurn {
         case readLog(Session, first: EntryIndex, maximumBytes: Int)
         /// Look up the chained digest after this entry. `digestRead` returns it.
         case readDigest(Session, EntryIndex)
-        /// Look up the confirmed numbers of own entries after this one. `toldRead` returns them.
-        case readTold(Session, after: EntryIndex)
+        /// Look up the confirmed numbers of own entries after this one. `receivedNumbersRead` returns them.
+        case readReceivedNumbers(Session, after: EntryIndex)
         case readCopy(CopyRead)
         /// Close the connection after its last message has left. `linkDown` need not follow.
         case close(Session, reason: String)
@@ -166,7 +168,7 @@ extension TerritoryTurn {
         case drawSeed
         /// Decrypt the next quarantined entries. Rewrite and re-encrypt them for the indices after the log's end as of
         /// this turn. `moved` must return them before any other input.
-        case moveAside
+        case moveQuarantined
     }
 }
 
@@ -174,7 +176,7 @@ extension TerritoryTurn {
 package enum ShardChange: Sendable {
     /// Confirmed serials of own entries from `first` on, with 0 for access and control entries. `serials` is empty if
     /// the receipt has only findings.
-    case receipts(first: LogAddress, year: UInt16, serials: [UInt32], findings: [TakenFinding])
+    case receipts(first: LogAddress, year: UInt16, serials: [UInt32], findings: [ReceivedFinding])
     /// An entry of another author on a record that this territory holds, with its nonce salt and block keys. The keys
     /// are in the keyring before the turn is committed.
     case entry(AppendedEntry, nonceSalt: UInt64, keys: [GrantedKey])
@@ -198,7 +200,7 @@ package enum ShardChange: Sendable {
 }
 
 /// Finding of a national rule about an own entry.
-package struct TakenFinding: Hashable, Sendable {
+package struct ReceivedFinding: Hashable, Sendable {
     package var at: LogAddress
     package var code: String
     package var field: String
@@ -244,7 +246,7 @@ package struct TerritoryState: Hashable, Sendable {
     /// True if the centre refused this directory as a second copy. Only an operator can end that.
     package var isCloned = false
     /// Logs of the territory's other seats, ascending by author.
-    package var formers: [FormerProgress] = []
+    package var formers: [LogCopyProgress] = []
     /// True if this node has the centre's logs of all former seats, and no other entries of them.
     package var hasAllFormerLogs: Bool { formers.allSatisfy { $0.kind != .continued || $0.isWhole } }
     /// True after a new seat, until the node has received the downlink as of its welcome.

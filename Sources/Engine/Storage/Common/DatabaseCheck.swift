@@ -15,7 +15,7 @@ package final class DatabaseCheck: Sendable {
     static let query = "PRAGMA integrity_check(20)"
 
     private let path: String
-    private let held: HeldFile?
+    private let held: PinnedDatabaseFile?
     private let state = Mutex(State())
 
     /// - Parameter path: path of the database. No process may write to it meanwhile.
@@ -25,7 +25,7 @@ package final class DatabaseCheck: Sendable {
     }
 
     /// Checks a file that a node uses, as it is held.
-    package init(_ held: HeldFile) {
+    package init(_ held: PinnedDatabaseFile) {
         path = held.path
         self.held = held
     }

@@ -9,11 +9,11 @@ import Musl
 
 /// SQLite file with one connection that writes and checkpoints, and several that read.
 ///
-/// Calls block the caller until they are done. `turn` and `checkpoint` exclude each other. `read` never waits and
-/// sees the last committed transaction.
+/// Calls block the caller until they are done. `transaction` and `checkpoint` exclude each other. `read` never waits
+/// and sees the last committed transaction.
 package final class DatabaseFile: Sendable {
     /// Durability of a commit.
-    package enum Promise: Sendable {
+    package enum Durability: Sendable {
         /// A commit survives a power loss. It costs one sync.
         case durable
         /// A commit survives the end of the process. A power loss can undo the last commits, which is acceptable
@@ -27,7 +27,7 @@ package final class DatabaseFile: Sendable {
     private let writing: SerialConnection
     /// Nil in a file that is opened read-only. SQLite then allows only one connection, which also reads.
     private let reading: ReadingConnections?
-    private let promise: Promise
+    private let durability: Durability
     private let gate = UseGate()
     private let growth = LogGrowth()
     private let checkpointer: WALCheckpointer
@@ -35,7 +35,7 @@ package final class DatabaseFile: Sendable {
     private let pageSize: Int
     /// True if SQLite's sync level is that of unsynced turns. Most turns need the same level as the one before.
     private let isRelaxed = Atomic<Bool>(false)
-    /// True while a `HeldFile` reads this file. Checkpoints have no effect then.
+    /// True while a `PinnedDatabaseFile` reads this file. Checkpoints have no effect then.
     private let isHeld = Atomic<Bool>(false)
     private let isPaced: Bool
     /// Length of the write-ahead log, in bytes, from which on it must restart.
@@ -53,13 +53,13 @@ package final class DatabaseFile: Sendable {
     ///   have the file open.
     /// - Parameter admits: throws if this node must not use an existing file. Called before the first schema step.
     package init(
-        path: String, schema: Schema, owner: FileOwner, promise: Promise, pageSize: Int = 4096,
+        path: String, schema: Schema, owner: FileOwner, durability: Durability, pageSize: Int = 4096,
         cacheKilobytes: Int = 2_000, erasing: Bool? = nil, paced: Bool = false, isReadOnly: Bool = false,
         admits: (Connection) throws -> Void = { _ in }
     ) throws(StorageError) {
         self.path = path
         readOnlyFile = try isReadOnly ? ReadOnlyFile(path: path) : nil
-        self.promise = promise
+        self.durability = durability
         isPaced = paced
         var pragmas = isReadOnly ? ["locking_mode=EXCLUSIVE"] : []
         pragmas += ["page_size=\(pageSize)", "wal_autocheckpoint=0"]
@@ -90,10 +90,10 @@ package final class DatabaseFile: Sendable {
     ///   - synced: false if another log can repeat this transaction, so that the commit needs no sync.
     ///   - mark: position in that other log after this transaction, evaluated after `body`. `durableMark` tells which
     ///     positions are on the disk.
-    package func turn<Result>(
+    package func transaction<Result>(
         synced: Bool = true, mark: @autoclosure () -> UInt64? = nil, _ body: (Connection) throws -> Result
     ) throws(StorageError) -> Result {
-        let relaxed = !synced && promise == .durable
+        let relaxed = !synced && durability == .durable
         let (result, hasWritten) = try whileOpen {
             try writing.use { connection in
                 let before = growth.commits
@@ -282,7 +282,7 @@ package final class DatabaseFile: Sendable {
     ///
     /// - Parameter goesOn: called between two attempts; an error that it throws ends them.
     /// - Returns: the held file. The caller closes it, and this file cannot be closed before.
-    package func hold(goesOn: () throws(StorageError) -> Void = {}) throws(StorageError) -> HeldFile {
+    package func hold(goesOn: () throws(StorageError) -> Void = {}) throws(StorageError) -> PinnedDatabaseFile {
         guard readOnlyFile == nil, gate.enter() else { throw closed }
         do throws(StorageError) {
             // Long queries and a running checkpoint end within this time.
@@ -301,9 +301,9 @@ package final class DatabaseFile: Sendable {
 
     /// Copies the write-ahead log into the file, and holds the file. Returns nil if a reader of older pages or another
     /// checkpoint prevents that.
-    private func heldNow() throws(StorageError) -> HeldFile? {
+    private func heldNow() throws(StorageError) -> PinnedDatabaseFile? {
         do {
-            return try writing.use { connection -> HeldFile? in
+            return try writing.use { connection -> PinnedDatabaseFile? in
                 // No reader of older pages begins meanwhile, and most of the present ones end at once.
                 for _ in 0..<20 {
                     if !checkpointer.isRunning, let pass = try WALCheckpointer.pass(connection),
@@ -312,7 +312,9 @@ package final class DatabaseFile: Sendable {
                         growth.noteCheckpoint()
                         marks.withLock { $0.checkpointCompleted() }
                         let commits = growth.commits
-                        let held = try HeldFile(path: path) { [self] in release(hasGrown: growth.commits > commits) }
+                        let held = try PinnedDatabaseFile(path: path) { [self] in
+                            release(hasGrown: growth.commits > commits)
+                        }
                         isHeld.store(true, ordering: .releasing)
                         return held
                     }
@@ -325,7 +327,7 @@ package final class DatabaseFile: Sendable {
         }
     }
 
-    /// Copies the log that has grown behind a `HeldFile` into the file, beside the turns.
+    /// Copies the log that has grown behind a `PinnedDatabaseFile` into the file, beside the turns.
     private func release(hasGrown: Bool) {
         if hasGrown { copyLogBesideTurns() }
         isHeld.store(false, ordering: .releasing)
@@ -389,7 +391,7 @@ package final class DatabaseFile: Sendable {
 
     /// Sets how commits are synced, and checks the settings.
     private func setSyncLevel() throws(StorageError) {
-        let level = promise == .durable ? 2 : 1
+        let level = durability == .durable ? 2 : 1
         do {
             try writing.use { connection in
                 try connection.execute("PRAGMA synchronous=\(level)")

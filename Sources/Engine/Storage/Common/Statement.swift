@@ -1,7 +1,7 @@
 import CSQLite
 
-/// Open SQLite database, for one thread at a time. The connection of `DatabaseFile.turn` or `read` must not leave the
-/// closure that receives it.
+/// Open SQLite database, for one thread at a time. The connection of `DatabaseFile.transaction` or `read` must not
+/// leave the closure that receives it.
 package final class Connection {
     /// SQLite's handle. Tests also use it to intercept SQLite's access to files.
     package let handle: OpaquePointer

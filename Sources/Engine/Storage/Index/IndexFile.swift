@@ -48,7 +48,7 @@ enum IndexFile {
     }
 
     static func load(_ file: DatabaseFile) throws(StorageError) -> (state: NodeIndex.State, worker: NodeIndex.Worker) {
-        try file.turn { connection in
+        try file.transaction { connection in
             var state = NodeIndex.State()
             var numbers: Set<Int64> = []
             let runs = try connection.statement(

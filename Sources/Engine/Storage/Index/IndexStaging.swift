@@ -51,7 +51,7 @@ package struct StagedRows: Sendable {
 }
 
 /// In-memory buffer (a *lot*) of newly inserted index rows. It is flushed as one sorted run for each table.
-struct StagedLot: Sendable {
+struct IndexMemtable: Sendable {
     var tables: [StagedRows] = IndexTable.allCases.map { StagedRows($0) }
     /// Last entry of each author that this lot or an earlier one contains.
     var covered: [AuthorNumber: EntryIndex] = [:]

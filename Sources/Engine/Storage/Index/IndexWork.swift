@@ -170,7 +170,7 @@ struct RunBuilder: Sendable {
 /// Current background work of an index, done in slices. After a crash, it restarts from what is stored.
 enum IndexJob: Sendable {
     /// Writes a lot as one run of each table that has rows.
-    case write(lot: StagedLot, building: [RunBuilder], done: [IndexRun])
+    case write(lot: IndexMemtable, building: [RunBuilder], done: [IndexRun])
     /// Merges runs of one level into one run of the next.
     case merge(RunBuilder, sources: [IndexRun])
     /// Deletes the blocks of runs that a merge has replaced.

@@ -62,12 +62,12 @@ extension NodeIndex {
     }
 
     private func writeSlice(
-        _ lot: StagedLot, _ waitingBuilders: [RunBuilder], _ finished: [IndexRun]
+        _ lot: IndexMemtable, _ waitingBuilders: [RunBuilder], _ finished: [IndexRun]
     ) throws(StorageError) -> IndexJob? {
         var building = waitingBuilders
         var done = finished
         let kinds = state.withLock { $0.kinds }
-        try file.turn { connection in
+        try file.transaction { connection in
             if let run = try building.first.map({ _ in try building[0].write(limits.blocksPerSlice, connection) }),
                 let run
             {
@@ -90,7 +90,7 @@ extension NodeIndex {
 
     private func mergeSlice(_ waitingBuilder: RunBuilder, _ sources: [IndexRun]) throws(StorageError) -> IndexJob? {
         var builder = waitingBuilder
-        let finished = try file.turn { connection in
+        let finished = try file.transaction { connection in
             let run = try builder.write(limits.blocksPerSlice, connection)
             if let run {
                 for source in sources { try IndexFile.unlist(source, connection) }
@@ -111,7 +111,7 @@ extension NodeIndex {
         var clearances = waiting
         guard let first = clearances.first else { return nil }
         let end = min(first.next + limits.blocksPerSlice * 4, first.blockCount)
-        try file.turn { connection in
+        try file.transaction { connection in
             try IndexFile.delete(run: first.run, blocks: first.next..<end, connection)
         }
         if end == first.blockCount {

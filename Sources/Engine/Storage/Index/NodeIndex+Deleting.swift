@@ -14,7 +14,7 @@ extension NodeIndex {
                 (worker.job, worker.paused) = (worker.job?.withoutMergedTerms, worker.paused?.withoutMergedTerms)
                 for run in state.withLock({ $0.runs[IndexTable.terms.rawValue] }) {
                     let own = terms.filter { run.filter.mayHold(IndexKey($0.token)) }
-                    if !own.isEmpty { try file.turn { try run.delete(own, $0) } }
+                    if !own.isEmpty { try file.transaction { try run.delete(own, $0) } }
                 }
             }
         }

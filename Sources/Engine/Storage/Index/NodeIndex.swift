@@ -47,9 +47,9 @@ package final class NodeIndex: Sendable {
     }
 
     struct State: Sendable {
-        var lot = StagedLot()
+        var lot = IndexMemtable()
         /// Full lots, oldest first.
-        var waiting: [StagedLot] = []
+        var waiting: [IndexMemtable] = []
         /// Position of the newest row (`IndexTable`).
         var newest: UInt64 = 0
         /// Complete runs of each table. Their order has no meaning.
@@ -134,7 +134,7 @@ package final class NodeIndex: Sendable {
         state.withLock { state in
             guard !state.lot.isEmpty || !state.lot.covered.isEmpty else { return }
             state.waiting.append(state.lot)
-            state.lot = StagedLot()
+            state.lot = IndexMemtable()
         }
         while state.withLock({ !$0.waiting.isEmpty }) { try work() }
     }
@@ -143,7 +143,7 @@ package final class NodeIndex: Sendable {
     package func clear() throws(StorageError) {
         try worker.withLock { worker throws(StorageError) in
             (worker.job, worker.paused) = (nil, nil)
-            try file.turn { connection in try IndexFile.clear(connection) }
+            try file.transaction { connection in try IndexFile.clear(connection) }
             state.withLock { state in
                 let newest = state.newest
                 state = State()
@@ -190,7 +190,7 @@ package final class NodeIndex: Sendable {
     /// Holds the index as it is now, so that a backup can read it without a copy. Returns nil if it lacks rows.
     ///
     /// - Parameter goesOn: as for `DatabaseFile.hold`.
-    package func hold(goesOn: () throws(StorageError) -> Void = {}) throws(StorageError) -> HeldFile? {
+    package func hold(goesOn: () throws(StorageError) -> Void = {}) throws(StorageError) -> PinnedDatabaseFile? {
         if lacks > 0 { return nil }
         try writeStaged()
         return try file.hold(goesOn: goesOn)
@@ -206,7 +206,7 @@ package final class NodeIndex: Sendable {
     ) throws(StorageError) -> DatabaseFile {
         // Blocks are deleted after a merge has written the same rows again, so there is nothing to erase.
         try DatabaseFile(
-            path: path, schema: IndexFile.schema, owner: owner, promise: .rebuildable,
+            path: path, schema: IndexFile.schema, owner: owner, durability: .rebuildable,
             pageSize: IndexLimits.pageBytes, erasing: false, isReadOnly: isReadOnly, admits: IndexFile.check)
     }
 
@@ -252,7 +252,7 @@ package final class NodeIndex: Sendable {
             for address in upTo { state.lot.covered[address.author] = address.index }
             if endsLot || state.lot.isFull(limits) {
                 state.waiting.append(state.lot)
-                state.lot = StagedLot()
+                state.lot = IndexMemtable()
             }
             return state.waiting.count > IndexLimits.waitingLots
         }

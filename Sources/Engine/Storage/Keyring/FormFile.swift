@@ -23,7 +23,7 @@ package final class FormFile: Sendable {
     private static func open(_ path: String, _ owner: FileOwner) throws(StorageError) -> DatabaseFile {
         func opened() throws(StorageError) -> DatabaseFile {
             try DatabaseFile(
-                path: path, schema: schema, owner: owner, promise: .rebuildable, erasing: true)
+                path: path, schema: schema, owner: owner, durability: .rebuildable, erasing: true)
         }
         do throws(StorageError) {
             return try opened()
@@ -77,7 +77,7 @@ package final class FormFile: Sendable {
         } catch {
             throw .failed(file: file.path, code: 0, message: "a form cannot be encrypted: \(error)")
         }
-        try file.turn { connection in
+        try file.transaction { connection in
             let insert = try connection.statement(
                 "INSERT OR REPLACE INTO forms(number, acts, until, sealed) VALUES(?, ?, ?, ?)")
             try insert.run(number, Int64(acts), Int64(clamping: until), sealed)
@@ -86,7 +86,7 @@ package final class FormFile: Sendable {
     }
 
     package func delete(_ number: Int64) throws(StorageError) {
-        try file.turn { connection in
+        try file.transaction { connection in
             let delete = try connection.statement("DELETE FROM forms WHERE number = ?")
             try delete.run(number)
         }
@@ -96,7 +96,7 @@ package final class FormFile: Sendable {
     ///
     /// - Parameter acts: present number of these acts.
     package func deleteEnded(acts: Int, now: UInt64) throws(StorageError) {
-        let hasDeleted = try file.turn { connection in
+        let hasDeleted = try file.transaction { connection in
             let delete = try connection.statement("DELETE FROM forms WHERE acts <> ? OR until <= ?")
             try delete.run(Int64(acts), Int64(clamping: now))
             return connection.changes > 0

@@ -30,7 +30,7 @@ package final class Keyring: Sendable {
         let epoch = try Keyring.openSlot(slot, keyring: path, secret: secret, cost: cost, draw: draw)
         self.epoch = epoch
         let file = try DatabaseFile(
-            path: path, schema: Keyring.schema, owner: owner, promise: .durable, erasing: true,
+            path: path, schema: Keyring.schema, owner: owner, durability: .durable, erasing: true,
             isReadOnly: isReadOnly)
         self.file = file
         do throws(StorageError) {
@@ -53,7 +53,7 @@ package final class Keyring: Sendable {
     /// Stores the key tree of a new author. Throws and changes nothing if the author ever had a tree, because a deleted
     /// key must not return.
     package func plant(author: UInt32, seed: Secret) throws(StorageError) {
-        try file.turn { connection in
+        try file.transaction { connection in
             if try connection.holds("SELECT 1 FROM planted WHERE author = ?", Int64(author)) {
                 throw StorageError.failed(
                     file: file.path, code: 0, message: "the key tree of author \(author) is already held")
@@ -101,7 +101,7 @@ package final class Keyring: Sendable {
     /// Stores leaf keys of other authors. Ignores keys that are held already or were deleted.
     package func grant(_ keys: [(author: UInt32, leaf: UInt64, key: Secret)]) throws(StorageError) {
         guard !keys.isEmpty else { return }
-        try file.turn { connection in
+        try file.transaction { connection in
             for (author, leaf, key) in keys {
                 guard try !isPunctured(author: author, leaf: leaf, connection) else { continue }
                 guard try covering(author: author, leaf: leaf, connection) == nil else { continue }
@@ -123,7 +123,7 @@ package final class Keyring: Sendable {
     /// Deletes the keys of these blocks. Remembers the deletion, so that such a key is refused if it arrives again.
     /// Only `regain` takes one back.
     package func puncture(author: UInt32, leaves: [UInt64]) throws(StorageError) {
-        let destroys = try file.turn { connection in
+        let destroys = try file.transaction { connection in
             var destroys = false
             for leaf in leaves {
                 if let node = try covering(author: author, leaf: leaf, connection) {
@@ -185,7 +185,7 @@ package final class Keyring: Sendable {
         _ material: [UInt8], name: String, destroysFormer: Bool = false
     ) throws(StorageError) {
         let wrapped = try wrap(material, name: "secret " + name)
-        try file.turn { connection in
+        try file.transaction { connection in
             let insert = try connection.statement("INSERT OR REPLACE INTO secrets(name, wrapped) VALUES(?, ?)")
             try insert.run(name, wrapped)
         }
@@ -212,7 +212,7 @@ package final class Keyring: Sendable {
     package func remove(_ name: String) throws(StorageError) {
         let isHeld = try secret(name) != nil
         if isHeld {
-            try file.turn { connection in
+            try file.transaction { connection in
                 let delete = try connection.statement("DELETE FROM secrets WHERE name = ?")
                 try delete.run(name)
             }

@@ -34,7 +34,7 @@ extension Keyring {
     package func merge(_ copy: KeyringCopy) throws(StorageError) -> [UInt32] {
         var known: [UInt32] = []
         var new: [UInt32] = []
-        try file.turn { connection in
+        try file.transaction { connection in
             known = try connection.rows("SELECT author FROM planted") { UInt32($0.integer(0)) }
             for author in Set(copy.nodes.map(\.author)).subtracting(known).sorted() {
                 let nodes = copy.nodes.filter { $0.author == author }

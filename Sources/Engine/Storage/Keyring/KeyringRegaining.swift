@@ -27,7 +27,7 @@ extension Keyring {
         let keys = blocks.compactMap { block in
             trees[block.author]?.leafKey(block.leaf).map { (author: block.author, leaf: block.leaf, key: $0) }
         }
-        try file.turn { connection in
+        try file.transaction { connection in
             let forget = try connection.statement("DELETE FROM punctured WHERE author = ? AND leaf = ?")
             for (author, leaf, key) in keys {
                 try forget.run(Int64(author), Int64(leaf))

@@ -7,7 +7,7 @@ extension Keyring {
     ///
     /// - Returns: true if keys were replaced.
     package func replace(by nodes: [(author: UInt32, node: KeyNode)]) throws(StorageError) -> Bool {
-        let count = try file.turn { connection in
+        let count = try file.transaction { connection in
             var count = 0
             for (author, own) in Dictionary(grouping: nodes, by: \.author).sorted(by: { $0.key < $1.key }) {
                 let held = try connection.rows(

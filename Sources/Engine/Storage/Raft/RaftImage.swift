@@ -26,14 +26,14 @@ struct RaftImage: Sendable {
         var size: Int
     }
 
-    init(_ head: RaftHead) {
+    init(_ head: RaftSegmentHeader) {
         log = StoredLog(head.stored)
         seats = Dictionary(uniqueKeysWithValues: head.seats.map { ($0.author, $0) })
     }
 
     /// Replaces the state by the head of a segment. Writes between the two may be lost, so the position of an earlier
     /// entry is kept only if the head names the same index and term, which identify its content.
-    mutating func begin(_ head: RaftHead) {
+    mutating func begin(_ head: RaftSegmentHeader) {
         let former = self
         self = RaftImage(head)
         places = former.places
@@ -42,10 +42,10 @@ struct RaftImage: Sendable {
     }
 
     /// Returns the head for the next segment.
-    func head(of owner: FileOwner) -> RaftHead {
+    func head(of owner: FileOwner) -> RaftSegmentHeader {
         var stored = log.stored(applied: 0)
         stored.hardState = .zero
-        return RaftHead(owner: owner, stored: stored, seats: seats.values.sorted { $0.author < $1.author })
+        return RaftSegmentHeader(owner: owner, stored: stored, seats: seats.values.sorted { $0.author < $1.author })
     }
 
     mutating func take(_ records: [RaftRecord], _ hardState: HardState, at position: Position) {

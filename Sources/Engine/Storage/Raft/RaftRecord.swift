@@ -9,7 +9,7 @@ package import Consensus
 ///     3        truncate   u64 index
 ///     4        compact    u64 index
 ///     5        seat       as `OwnSeat`
-///     6        head       as `RaftHead`
+///     6        head       as `RaftSegmentHeader`
 package enum RaftRecord: Hashable, Sendable {
     case entry(RaftEntry)
     /// Removes the entries from this index on.
@@ -18,7 +18,7 @@ package enum RaftRecord: Hashable, Sendable {
     case compact(through: LogIndex)
     case seat(OwnSeat)
     /// Complete state at the beginning of a segment, except the entries.
-    case head(RaftHead)
+    case head(RaftSegmentHeader)
 
     /// Last record of each frame: the number of the log (`RaftTag`), written as an index that no entry reaches. So the
     /// record removes nothing, and programs before level 4 can read it.
@@ -26,7 +26,7 @@ package enum RaftRecord: Hashable, Sendable {
 }
 
 /// Header record of each segment. With it, older segments are needed only for their entries.
-package struct RaftHead: Hashable, Sendable {
+package struct RaftSegmentHeader: Hashable, Sendable {
     var owner: FileOwner
     /// State of the log. The frame contains the hard state, and the store knows the applied index, so both are unset
     /// here.
@@ -101,7 +101,7 @@ extension RaftRecord {
             guard let seat = OwnSeat(&rest) else { return nil }
             self = .seat(seat)
         case 6:
-            guard let head = RaftHead(&rest) else { return nil }
+            guard let head = RaftSegmentHeader(&rest) else { return nil }
             self = .head(head)
         default: return nil
         }
@@ -115,7 +115,7 @@ extension RaftRecord {
 /// term of the base; membership of the base after its length (u32); u64 last entry; number of terms (u32) and the first
 /// index and term of each; number of later memberships (u32), each with its u64 index and its bytes after their length
 /// (u32); then the seats.
-extension RaftHead {
+extension RaftSegmentHeader {
     fileprivate func write(to bytes: inout [UInt8]) {
         bytes.put(Self.form)
         bytes.append(UInt8(owner.cluster.count))

@@ -97,7 +97,7 @@ struct RaftReplay {
                 try frame.records(in: UnsafeRawBufferPointer(rebasing: bytes[offset...]))
             }
         } catch {
-            throw .newer(file: segment.path, known: Int(RaftHead.form), found: Int(RaftHead.form) + 1)
+            throw .newer(file: segment.path, known: Int(RaftSegmentHeader.form), found: Int(RaftSegmentHeader.form) + 1)
         }
     }
 

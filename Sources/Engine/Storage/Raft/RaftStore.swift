@@ -155,7 +155,7 @@ package final class RaftStore: Sendable {
         }
     }
 
-    /// Begins the next segment with a `RaftHead`. The new file is synced before any later frame relies on it.
+    /// Begins the next segment with a `RaftSegmentHeader`. The new file is synced before any later frame relies on it.
     private func beginSegment(_ end: inout RaftEnd) throws(StorageError) {
         if end.syncedOffset < end.offset { try end.segment.sync() }
         end.syncedOffset = end.offset
@@ -327,7 +327,7 @@ package final class RaftStore: Sendable {
     package static func make(_ path: String, owner: FileOwner, stored: StoredState) throws(StorageError) {
         let new = path + ".new"
         try SmallFile.renewFolder(new)
-        let head = RaftHead(owner: owner, stored: stored, seats: [])
+        let head = RaftSegmentHeader(owner: owner, stored: stored, seats: [])
         var bytes: [UInt8] = []
         let tag = RaftTag.drawn()
         _ = RaftFrame.append(

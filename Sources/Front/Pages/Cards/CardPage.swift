@@ -66,7 +66,7 @@ struct CardPage {
         // Enter in a field presses the first button of a form. Checking is harmless there.
         let first: HTML = "<button class=\"hidden\" name=\"do\" value=\"check\" tabindex=\"-1\" aria-hidden=\"true\">"
         let checked: HTML = "<input type=\"hidden\" name=\"\(LiveCheck.showsMissing)\" value=\"true\">"
-        let asked = LookForm.hidden(CardDraft.askedDuplicate, draft.typed[CardDraft.askedDuplicate])
+        let asked = AuditedReadForm.hidden(CardDraft.askedDuplicate, draft.typed[CardDraft.askedDuplicate])
         let start: HTML = "\(hidden)\(asked)\(checked, if: problems != nil)\(first)\(visit(Self.check))</button>"
         let lists = form.codeLists(of: parts.flatMap(\.fields))
         let body: HTML = "<div class=\"sheet\">\(sections)\(document)\(bar(form))</div>"

@@ -164,8 +164,8 @@ struct CorrectRecord: Page {
         let notice = refused.map { Refusal($0, visit).notice(form.remarks) } ?? .empty
         let kind: HTML = "<input type=\"hidden\" name=\"\(Self.kindName)\" value=\"\(draft.kind.code)\">"
         let values: HTML = "<input type=\"hidden\" name=\"\(Self.storedName)\" value=\"\(stored.line)\">"
-        let id = LookForm.hidden(UnsentForms.pageID, CardDraft.newDocumentID())
-        let hidden: HTML = "\(kind)\(values)\(id)\(LookForm.hidden(Self.actsName, acts))"
+        let id = AuditedReadForm.hidden(UnsentForms.pageID, CardDraft.newDocumentID())
+        let hidden: HTML = "\(kind)\(values)\(id)\(AuditedReadForm.hidden(Self.actsName, acts))"
         let reason = ReasonField(draft.kind).row(draft)
         let body: HTML = "<div class=\"sheet\">\(sections)<section>\(reason)</section>\(bar(visit))</div>"
         let start: HTML = "<button class=\"hidden\" name=\"do\" value=\"correct\" tabindex=\"-1\" aria-hidden=\"true\">"

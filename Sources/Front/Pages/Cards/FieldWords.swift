@@ -55,7 +55,7 @@ package struct FieldWords: Sendable {
         switch field.role {
         case .form: return edition.kind(text).map { text + " " + visit($0.labels).capitalizedFirst } ?? text
         case .sender: return ClerkWords(visit).sender(text)
-        case .official: return LookWords(visit).officer(text)
+        case .official: return AuditedReadWords(visit).officer(text)
         // A card that an officer typed has the body as the unit of the sender.
         case nil where field.isOfAct && field.codeList == nil && field.requirement == .required:
             return ClerkWords(visit).sender(text)

@@ -49,7 +49,7 @@ struct ClerkWords {
     ///
     /// - Parameter official: name or login; empty if the document names no officer.
     func writer(_ sender: String, _ official: String) -> String {
-        official.isEmpty ? self.sender(sender) : self.sender(sender) + ", " + LookWords(visit).officer(official)
+        official.isEmpty ? self.sender(sender) : self.sender(sender) + ", " + AuditedReadWords(visit).officer(official)
     }
 
     /// Sender of the cards that officers of the centre write.

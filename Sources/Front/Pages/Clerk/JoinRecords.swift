@@ -14,14 +14,14 @@ struct JoinRecords: Page {
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         var filled = visit
         filled.form = [FormField("number", visit.query["number"] ?? "")]
-        return .page(title: visit(Self.title), page(LookForm(visit: filled)))
+        return .page(title: visit(Self.title), page(AuditedReadForm(visit: filled)))
     }
 
     func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         let request = RecordJoinRequest(
             number: visit.field("number"), other: visit.field("other"), basis: visit.field("basis"))
         do throws(ProblemAnswer) {
-            guard !request.basis.isEmpty else { throw ActRows.missing("basis", LookForm.noBasis) }
+            guard !request.basis.isEmpty else { throw ActRows.missing("basis", AuditedReadForm.noBasis) }
             guard visit.field(Self.compared) == Self.numbers(of: request) else {
                 let records = try await RecordComparison.ask(
                     [("number", request.number), ("other", request.other)],
@@ -32,7 +32,7 @@ struct JoinRecords: Page {
             return .redirect(ClerkWords(visit).address(ofRecord: request.number))
         } catch {
             if let waiting = ApprovalsPage.waiting(error, visit) { return waiting }
-            let form = LookForm(visit: visit, problems: [LookProblem(error, visit)])
+            let form = AuditedReadForm(visit: visit, problems: [AuditedReadProblem(error, visit)])
             return .page(title: visit(Self.title), page(form), status: error.status)
         }
     }
@@ -44,24 +44,24 @@ struct JoinRecords: Page {
             ("number", request.number), ("other", request.other), ("basis", request.basis),
             (Self.compared, Self.numbers(of: request)),
         ]
-        let fields: [HTML] = sent.map { LookForm.hidden($0.0, $0.1) }
+        let fields: [HTML] = sent.map { AuditedReadForm.hidden($0.0, $0.1) }
         let bar: HTML = "<div class=\"bar\"><button class=\"button first\">\(visit(Self.join))</button></div>"
         let content: HTML =
             "\(fields)<div class=\"sheet\"><section>\(records.values)</section>\(bar)</div>"
-        let head = LookText.head(visit(Self.title), "\(visit(Self.meaning))")
+        let head = AuditedReadText.head(visit(Self.title), "\(visit(Self.meaning))")
         return .page(title: visit(Self.title), "\(head)<div class=\"wide\">\(visit.form(to: path, content))</div>")
     }
 
-    private func page(_ form: LookForm) -> HTML {
+    private func page(_ form: AuditedReadForm) -> HTML {
         let visit = form.visit
         let content: HTML = """
             <div class="sheet"><section>\(form.row("number", RecordComparison.first, hint: Self.numberHint))\
             \(form.row("other", RecordComparison.second, hint: Self.numberHint))\
-            \(form.row("basis", LookForm.basis, width: "w-n", hint: ActRows.nameless))</section>\
+            \(form.row("basis", AuditedReadForm.basis, width: "w-n", hint: ActRows.nameless))</section>\
             <div class="bar"><button class="button first">\(visit(ComparePage.compare))</button></div></div>
             """
         return """
-            \(LookText.head(visit(Self.title), "\(visit(Self.meaning))"))<div class="wide">\(form.summary)\
+            \(AuditedReadText.head(visit(Self.title), "\(visit(Self.meaning))"))<div class="wide">\(form.summary)\
             \(visit.form(to: path, content))</div>
             """
     }

@@ -34,7 +34,7 @@ struct ListedCards {
         let numbers = Set(asked.map(\.number)).sorted()
         guard !numbers.isEmpty, visit.may(.describeRecords) else { return }
         let query = ReadingReasons.shared.query(for: .describeRecords, visit, purpose: Self.purpose)
-        if LookForm.needs(.describeRecords, visit).basis {
+        if AuditedReadForm.needs(.describeRecords, visit).basis {
             note = ReasonsForm(visit: visit).folded(Self.showNames, given: query)
         }
         guard let query else { return }

@@ -27,7 +27,7 @@ final class ReadingReasons: Sendable {
 
     /// Returns the query that the operation needs; nil if the officer must type the reasons first.
     func query(for operation: Contract.Operation, _ visit: Visit, purpose: Labels) -> [String: String]? {
-        guard LookForm.needs(operation, visit).basis else { return ["purpose": visit(purpose)] }
+        guard AuditedReadForm.needs(operation, visit).basis else { return ["purpose": visit(purpose)] }
         return Self.matters(of: visit).lazy.compactMap { self.reasons(of: [$0], visit) }.first
     }
 
@@ -113,7 +113,7 @@ struct ReasonsForm {
     func sheet(under title: HTML) -> HTML {
         let basis = row(Self.basis, Self.basisLabel, Self.basisHint)
         let purpose = row(Self.purpose, Self.purposeLabel, Self.purposeHint)
-        let choices: [HTML] = LookForm.purposes.map { "<option value=\"\(visit($0))\"></option>" }
+        let choices: [HTML] = AuditedReadForm.purposes.map { "<option value=\"\(visit($0))\"></option>" }
         let grounds: HTML = "<datalist id=\"\(Self.purpose)s\">\(choices)</datalist>"
         let rows: HTML = "\(title)<p class=\"note\">\(visit(Self.meaning))</p>\(basis)\(purpose)\(grounds)"
         let send: HTML = "<button class=\"button first\" name=\"do\" value=\"\(Self.act)\">\(visit(Self.go))</button>"
@@ -124,7 +124,7 @@ struct ReasonsForm {
     /// Returns the form behind a line: the given reasons, which the form replaces, or else the label.
     func folded(_ label: Labels, given: [String: String]?) -> HTML {
         let reasons = given.map {
-            visit(LookText.reasonsGiven) + ": " + $0.sorted(by: <).map(\.value).joined(separator: " · ")
+            visit(AuditedReadText.reasonsGiven) + ": " + $0.sorted(by: <).map(\.value).joined(separator: " · ")
         }
         return "<details id=\"reasons\"><summary>\(reasons ?? visit(label))</summary>\(sheet(under: .empty))</details>"
     }

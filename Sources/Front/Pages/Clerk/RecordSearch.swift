@@ -99,9 +99,9 @@ struct RecordSearch {
 
     /// Returns the note that the search is unfinished, with a button to continue. The text stays out of the address.
     func continuation(after cursor: String) -> HTML {
-        let fields = (Self.filterFields + [Self.textField, "day"]).map { LookForm.hidden($0, value($0)) }
+        let fields = (Self.filterFields + [Self.textField, "day"]).map { AuditedReadForm.hidden($0, value($0)) }
         let button: HTML = "<button class=\"button\">\(visit(Self.searchOlder))</button>"
-        let form = visit.form(to: "records", "\(fields)\(LookForm.hidden("after", cursor))\(button)")
+        let form = visit.form(to: "records", "\(fields)\(AuditedReadForm.hidden("after", cursor))\(button)")
         return "<p class=\"remark warn\">\(visit(Self.unfinished))</p>\(form)"
     }
 

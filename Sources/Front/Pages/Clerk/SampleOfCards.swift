@@ -20,7 +20,7 @@ struct SampleOfCards: Page {
         let title = visit(Self.title)
         let none: HTML = "<p>\(visit(Self.none))</p>"
         let list = rows.isEmpty ? none : RecordList.table(rows, caption: title, words)
-        let head = LookText.head(title, "\(visit(Self.meaning))")
+        let head = AuditedReadText.head(title, "\(visit(Self.meaning))")
         return .page(title: title, "\(head)<div class=\"wide\">\(cards.note)<div class=\"panel\">\(list)</div></div>")
     }
 

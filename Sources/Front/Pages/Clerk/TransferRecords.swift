@@ -16,7 +16,7 @@ struct TransferRecords: Page {
             filled.form = isTrial ? kept.form : []
             result = Self.holders(kept.answer, isTrial: isTrial, visit)
         }
-        return .page(title: visit(Self.title), page(LookForm(visit: filled), above: result))
+        return .page(title: visit(Self.title), page(AuditedReadForm(visit: filled), above: result))
     }
 
     func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
@@ -26,7 +26,7 @@ struct TransferRecords: Page {
             let key = await visit.answers.keep(answer, for: visit)
             return .redirect(visit.link(path) + "?answer=" + key)
         } catch {
-            let form = LookForm(visit: visit, problems: [LookProblem(error, visit)])
+            let form = AuditedReadForm(visit: visit, problems: [AuditedReadProblem(error, visit)])
             return .page(title: visit(Self.title), page(form), status: error.status)
         }
     }
@@ -39,7 +39,7 @@ struct TransferRecords: Page {
             isDryRun: visit.field("verb") == ActRows.trial, act: try ActRows.act(visit))
     }
 
-    private func page(_ form: LookForm, above: HTML = .empty) -> HTML {
+    private func page(_ form: AuditedReadForm, above: HTML = .empty) -> HTML {
         let visit = form.visit
         let present = [("", visit(Self.goesOn)), ("true", visit(Self.ends))]
         let content: HTML = """
@@ -49,7 +49,7 @@ struct TransferRecords: Page {
             \(ActRows.trialBar(Self.title, visit))</div>
             """
         return """
-            \(LookText.head(visit(Self.title), "\(visit(Self.meaning))"))<div class="wide stack">\(above)\
+            \(AuditedReadText.head(visit(Self.title), "\(visit(Self.meaning))"))<div class="wide stack">\(above)\
             \(form.summary)\(visit.form(to: path, content))</div>
             """
     }
@@ -60,11 +60,11 @@ struct TransferRecords: Page {
         }
         let rows: [HTML] = ((try? RecordTransferAnswer.list(answer)) ?? []).map { one in
             """
-            <tr><th scope="row">\(LookWords(visit).record(one.number))</th><td>\(names(one.before))</td>\
+            <tr><th scope="row">\(AuditedReadWords(visit).record(one.number))</th><td>\(names(one.before))</td>\
             <td>\(names(one.after))</td></tr>
             """
         }
-        let table = LookText.table(visit(title), [CommonWords.record, before, after], rows, visit)
+        let table = AuditedReadText.table(visit(title), [CommonWords.record, before, after], rows, visit)
         let outcome = visit(isTrial ? ActRows.tried : done)
         return "<section class=\"panel\" role=\"status\"><h2>\(outcome)</h2>\(table)</section>"
     }

@@ -160,6 +160,6 @@ struct FormSheetPage: Page {
         let paper = sheet.paper
         return .page(
             title: paper.title + ", " + visit.period(period),
-            "\(LookText.head(visit(FormSheet.name), link))<div class=\"wide answered\">\(paper.html)</div>")
+            "\(AuditedReadText.head(visit(FormSheet.name), link))<div class=\"wide answered\">\(paper.html)</div>")
     }
 }

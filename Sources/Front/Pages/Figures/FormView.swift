@@ -53,7 +53,7 @@ struct FormView {
             <form class="ask-line" method="get" action="\(visit.link(path))">\
             \(FigureChoice.select("period", visit(FormTexts.period), periods, chosen: figures.period.text))\
             \(places, if: visit.visitor.territory == nil)\(chosen, if: heads.count > 1)\
-            \(visit.query["years"].map { LookForm.hidden("years", $0) } ?? .empty)\
+            \(visit.query["years"].map { AuditedReadForm.hidden("years", $0) } ?? .empty)\
             <button class="button">\(visit(FormTexts.show))</button>\(steps)</form>
             """
     }

@@ -2,24 +2,24 @@ import Contract
 import Law
 
 /// Entries of one special account.
-struct AccountListPage: LookPage {
+struct AccountListPage: AuditedReadPage {
     let path = "accounts/{type}"
     let look = Contract.Operation.listAccounts
 
     func title(_ visit: Visit) throws(ProblemAnswer) -> String {
         let type = visit.name("type")
         if type == Self.allChanged { return visit(Self.changedEntries) }
-        guard let known = LookWords(visit).accountType(type) else { throw .noSuchPage(visit) }
+        guard let known = AuditedReadWords(visit).accountType(type) else { throw .noSuchPage(visit) }
         return "\(type). " + visit(known.labels).capitalizedFirst
     }
 
     func intro(_ visit: Visit) -> HTML {
-        "\(LookWords(visit).accountType(visit.name("type"))?.lawReference ?? "")"
+        "\(AuditedReadWords(visit).accountType(visit.name("type"))?.lawReference ?? "")"
     }
 
-    func fields(_ form: LookForm) -> HTML {
+    func fields(_ form: AuditedReadForm) -> HTML {
         let visit = form.visit
-        let words = LookWords(visit)
+        let words = AuditedReadWords(visit)
         let type = visit.name("type")
         guard type != Self.allChanged else { return LineLimit.row(form) }
         let states = (words.accountType(type)?.states ?? []).map { ($0.code, words.state($0.code, of: type)) }
@@ -31,10 +31,10 @@ struct AccountListPage: LookPage {
             """
     }
 
-    func problems(_ visit: Visit) -> [LookProblem] { JournalPage.wrongDays(visit) }
+    func problems(_ visit: Visit) -> [AuditedReadProblem] { AuditLogPage.wrongDays(visit) }
 
     private func query(_ visit: Visit) -> [String: String] {
-        var query = JournalPage.days(visit).merging(["blocks": "true", "territory": visit.field("territory")]) { $1 }
+        var query = AuditLogPage.days(visit).merging(["blocks": "true", "territory": visit.field("territory")]) { $1 }
         let isOfAll = visit.name("type") == Self.allChanged
         if !isOfAll { query["type"] = visit.name("type") }
         switch isOfAll ? Self.changedByRules : visit.field("state") {
@@ -43,7 +43,7 @@ struct AccountListPage: LookPage {
         case let state: query["state"] = state
         }
         if query["changed"] == nil { query["details"] = "true" }
-        return LookQuery.of(visit, query)
+        return AuditedReadQuery.of(visit, query)
     }
 
     func ask(_ visit: Visit) async throws(ProblemAnswer) -> JSONValue {
@@ -60,24 +60,25 @@ struct AccountListPage: LookPage {
         return .workbook(name: "register-\(visit.name("type"))-\(visit.today.text).xlsx", book.bytes)
     }
 
-    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: AuditedReadForm) throws(ContractError) -> HTML {
         let page = try Paging.page(kept.answer)
         let list = try AccountListAnswer(json: page.json)
         let (entries, blocks, visit) = (list.entries, list.blocks, form.visit)
-        let leftOut: HTML = "<p class=\"remark\">\(visit(Self.leftOut)) \(LookWords(visit).blocked(by: blocks))</p>"
+        let leftOut: HTML =
+            "<p class=\"remark\">\(visit(Self.leftOut)) \(AuditedReadWords(visit).blocked(by: blocks))</p>"
         let isOfAll = visit.name("type") == Self.allChanged
         let rows: [HTML] = entries.map { entry in
             let history = AccountView.history(entry, visit)
-            let account: HTML = "<br><span class=\"hint\">\(LookWords(visit).account(entry.type))</span>"
+            let account: HTML = "<br><span class=\"hint\">\(AuditedReadWords(visit).account(entry.type))</span>"
             let acts = entry.search?.disputedBy ?? []
             let stated = entry.subject.isEmpty ? "–" : WantedWords.subject(of: entry, in: visit.language)
-            let name = acts.isEmpty ? stated : LookWords(visit).blocked(by: acts)
+            let name = acts.isEmpty ? stated : AuditedReadWords(visit).blocked(by: acts)
             let subject: HTML = "\(name)\(account, if: isOfAll)"
-            let place = entry.territory.map(LookWords(visit).territory) ?? ""
-            let opened: HTML = "<td>\(entry.opened.map(LookWords(visit).day) ?? "–")<br>\(place)</td>"
+            let place = entry.territory.map(AuditedReadWords(visit).territory) ?? ""
+            let opened: HTML = "<td>\(entry.opened.map(AuditedReadWords(visit).day) ?? "–")<br>\(place)</td>"
             return """
                 <tr><th scope="row">\(subject)</th><td>\(AccountView.state(entry, visit))</td>\(opened)<td><details>\
-                <summary class="num">\(entry.number)</summary>\(LookWords(visit).about(entry.substance))\
+                <summary class="num">\(entry.number)</summary>\(AuditedReadWords(visit).about(entry.substance))\
                 \(WantedView(visit).card(entry.search, nil))\(history)\
                 </details></td></tr>
                 """
@@ -85,9 +86,9 @@ struct AccountListPage: LookPage {
         guard !rows.isEmpty else {
             return "<div class=\"panel\"><h2>\(visit(Self.none))</h2>\(leftOut, if: !blocks.isEmpty)</div>"
         }
-        let name = isOfAll ? visit(Self.changedEntries) : LookWords(visit).account(visit.name("type"))
-        let table = LookText.table(name, [Self.subject, Self.state, Self.opened, Self.entry], rows, visit)
-        let derivation = LookWords(visit).derivation(entries.first?.derivedPercent)
+        let name = isOfAll ? visit(Self.changedEntries) : AuditedReadWords(visit).account(visit.name("type"))
+        let table = AuditedReadText.table(name, [Self.subject, Self.state, Self.opened, Self.entry], rows, visit)
+        let derivation = AuditedReadWords(visit).derivation(entries.first?.derivedPercent)
         // Only the first page counts the register.
         let total = page.total.map { String($0) } ?? kept.field("total")
         let count: HTML = Int(total).map { "<h2>\(visit(RegisterWorkbook.total)): \(visit.number($0))</h2>" } ?? .empty
@@ -127,38 +128,39 @@ struct AccountListPage: LookPage {
 }
 
 /// Page of an entry in a special account, with its history. The address ends with the number of the entry.
-struct AccountEntryPage: LookPage {
+struct AccountEntryPage: AuditedReadPage {
     let path = "accounts/{type}/{number}"
     let look = Contract.Operation.showAccount
 
     private func number(_ visit: Visit) -> String { visit.name("type") + "/" + visit.name("number") }
 
     func title(_ visit: Visit) throws(ProblemAnswer) -> String {
-        guard LookWords(visit).accountType(visit.name("type")) != nil else { throw .noSuchPage(visit) }
+        guard AuditedReadWords(visit).accountType(visit.name("type")) != nil else { throw .noSuchPage(visit) }
         return visit(Self.entry) + " " + number(visit)
     }
 
-    func intro(_ visit: Visit) -> HTML { "\(LookWords(visit).account(visit.name("type")))" }
+    func intro(_ visit: Visit) -> HTML { "\(AuditedReadWords(visit).account(visit.name("type")))" }
 
     func ask(_ visit: Visit) async throws(ProblemAnswer) -> JSONValue {
         try await visit.node.ask(
-            look, names: ["type": visit.name("type"), "number": number(visit)], query: LookQuery.of(visit), body: nil)
+            look, names: ["type": visit.name("type"), "number": number(visit)], query: AuditedReadQuery.of(visit),
+            body: nil)
     }
 
-    func headline(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func headline(_ kept: KeptAnswers.Kept, _ form: AuditedReadForm) throws(ContractError) -> HTML {
         let (entry, visit) = (try AccountAnswer(json: kept.answer), form.visit)
         if let wanted = WantedAnswer(entry) { return WantedView(visit).banner(wanted) }
         // An ended search still shows its measure, such as "detain".
-        let words = LookWords(visit)
+        let words = AuditedReadWords(visit)
         guard entry.blocks.isEmpty, words.isEnded(entry.state, of: entry.type) else { return .empty }
         let state = words.state(entry.state, of: entry.type) + (entry.ended.map { " (\(words.day($0)))" } ?? "")
         return "<div class=\"head\"><h1>\(visit(Self.ended)): \(state)</h1></div>"
     }
 
-    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: AuditedReadForm) throws(ContractError) -> HTML {
         let entry = try AccountAnswer(json: kept.answer)
         let visit = form.visit
-        let words = LookWords(visit)
+        let words = AuditedReadWords(visit)
         let tied = entry.tiedTo.map { WantedWords.tied(to: $0, in: visit.language) }
         let subject: HTML = "<p class=\"subject\">\(WantedWords.subject(of: entry, in: visit.language))</p>"
         return """
@@ -178,14 +180,14 @@ struct AccountEntryPage: LookPage {
 /// State and history of an account entry.
 enum AccountView {
     static func state(_ entry: AccountAnswer, _ visit: Visit) -> HTML {
-        guard entry.blocks.isEmpty else { return "<b>\(LookWords(visit).blocked(by: entry.blocks))</b>" }
-        let state = LookWords(visit).state(entry.state, of: entry.type)
+        guard entry.blocks.isEmpty else { return "<b>\(AuditedReadWords(visit).blocked(by: entry.blocks))</b>" }
+        let state = AuditedReadWords(visit).state(entry.state, of: entry.type)
         let conflict: HTML = "<span class=\"remark warn block\">\(visit(disagrees))</span>"
         // An entry that new rules have removed has no state.
         let beside =
             entry.state.isEmpty
-            ? "" : LookWords(visit).beside(until: entry.until, ended: entry.ended, entry.remarks, entry.grounds)
-        let former = entry.formerState.map { $0.isEmpty ? "–" : LookWords(visit).state($0, of: entry.type) }
+            ? "" : AuditedReadWords(visit).beside(until: entry.until, ended: entry.ended, entry.remarks, entry.grounds)
+        let former = entry.formerState.map { $0.isEmpty ? "–" : AuditedReadWords(visit).state($0, of: entry.type) }
         let before: HTML = former.map { "<span class=\"hint\">\($0) →</span> " } ?? ""
         let mark: HTML = " class=\"wanted\""
         return "\(before)<b\(mark, if: entry.isOpenSearch)>\(entry.state.isEmpty ? "–" : state)</b>"
@@ -193,7 +195,7 @@ enum AccountView {
     }
 
     static func history(_ entry: AccountAnswer, _ visit: Visit) -> HTML {
-        let words = LookWords(visit)
+        let words = AuditedReadWords(visit)
         let steps: [HTML] = entry.history.map { change in
             """
             <li><span class="num">\(words.day(change.day))</span> \(words.state(change.state, of: entry.type)) \

@@ -9,7 +9,7 @@ struct AccountsPage: Page {
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         let answer: AccountCountAnswer = try await visit.node.ask(.countAccounts, query: ["derivation": "true"])
-        let words = LookWords(visit)
+        let words = AuditedReadWords(visit)
         let most = answer.counts.map(\.count).max() ?? 0
         let rows: [HTML] = answer.counts.map { count in
             """
@@ -23,7 +23,7 @@ struct AccountsPage: Page {
             <td class="share"></td>
             """
         let page: HTML = """
-            \(LookText.head(visit(Self.name), "\(visit(Self.intro))"))<div class="wide"><div class="panel">\
+            \(AuditedReadText.head(visit(Self.name), "\(visit(Self.intro))"))<div class="wide"><div class="panel">\
             \(words.derivation(answer.derivedPercent))\
             <div class="scroll" tabindex="0" role="group" aria-label="\(visit(Self.name))">\
             <table class="table accounts"><thead><tr>\(heads)</tr></thead>\
@@ -32,7 +32,7 @@ struct AccountsPage: Page {
         return .page(title: visit(Self.name), page)
     }
 
-    private func name(of type: String, _ words: LookWords) -> HTML {
+    private func name(of type: String, _ words: AuditedReadWords) -> HTML {
         let name = words.account(type)
         guard words.visit.may(.listAccounts) else { return "\(name)" }
         return "<a href=\"\(words.visit.link("accounts/" + type))\">\(name)</a>"

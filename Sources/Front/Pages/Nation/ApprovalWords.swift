@@ -7,7 +7,8 @@ enum ApprovalWords {
     static func state(of approval: ApprovalAnswer, _ visit: Visit) -> String {
         guard !approval.waits(for: visit) else { return visit(yourConsent) }
         let who =
-            approval.isWaiting ? visit.name(of: .value, approval.role) : LookWords(visit).officer(approval.decidedBy)
+            approval.isWaiting
+            ? visit.name(of: .value, approval.role) : AuditedReadWords(visit).officer(approval.decidedBy)
         return visit.name(of: .approval, approval.state).capitalizedFirst + (who.isEmpty ? "" : ": " + who)
     }
 
@@ -45,7 +46,7 @@ enum ApprovalWords {
             }
             return "<tr>\(cells)</tr>"
         }
-        return LookText.table(name, columns.map { CodeNames.name(.member, $0) }, lines, visit)
+        return AuditedReadText.table(name, columns.map { CodeNames.name(.member, $0) }, lines, visit)
     }
 
     private static func value(_ json: JSONValue, of member: String, _ visit: Visit) -> HTML {
@@ -64,7 +65,7 @@ enum ApprovalWords {
     }
 
     private static func words(_ text: String, of member: String, _ visit: Visit) -> HTML {
-        let words = LookWords(visit)
+        let words = AuditedReadWords(visit)
         return switch member {
         case "verb", "role": "\(visit.name(of: .value, text))"
         case "territory", "territories", "successor": "\(words.territory(text))"
@@ -89,7 +90,7 @@ enum ApprovalWords {
     static func entries(_ counts: [String], _ visit: Visit) -> String {
         named(counts) { codes in
             let parts = codes.split(separator: " ").map(String.init)
-            return parts.count == 2 ? LookWords(visit).entry(parts[1], of: parts[0]) : codes
+            return parts.count == 2 ? AuditedReadWords(visit).entry(parts[1], of: parts[0]) : codes
         }
     }
 
@@ -104,7 +105,7 @@ enum ApprovalWords {
         en: "Awaiting your approval", kk: "Сіздің келісіміңізді күтуде", ru: "Ждёт вашего согласия")
 }
 
-extension LookWords {
+extension AuditedReadWords {
     /// Returns the short name of an account with the state of an entry.
     func entry(_ state: String, of type: String) -> String {
         (accountType(type)?.shortName(in: visit.language).capitalizedFirst ?? type) + " – "

@@ -22,7 +22,7 @@ struct ApprovalsPage: Page {
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         // The result asks the node nothing, so no fault can hide a secret that is shown once.
         guard let key = visit.query["answer"], let kept = await visit.answers.answer(key, for: visit) else {
-            return try await page(LookForm(visit: visit), status: 200)
+            return try await page(AuditedReadForm(visit: visit), status: 200)
         }
         let result = RequestResult(kept: kept)
         let title = visit(result.isDone ? Self.carriedOut : Self.notCarriedOut)
@@ -46,24 +46,25 @@ struct ApprovalsPage: Page {
                 verb: verb, password: own.password.isEmpty ? nil : own.password, code: own.code)
             let answer = try await visit.node.ask(
                 .decideApproval, names: ["approval": visit.name("approval")], query: [:], body: request.json)
-            let address = visit.link(LookText.path(visit))
+            let address = visit.link(AuditedReadText.path(visit))
             guard verb == "approve" else { return .redirect(address) }
             return .redirect(address + "?answer=" + (await visit.answers.keep(answer, for: shown)))
         } catch {
-            return try await page(LookForm(visit: shown, problems: [LookProblem(error, visit)]), status: error.status)
+            return try await page(
+                AuditedReadForm(visit: shown, problems: [AuditedReadProblem(error, visit)]), status: error.status)
         }
     }
 
     /// Returns `Second officer, № 7`, which is also the basis of the looks that the page takes.
     static func name(of number: String, _ visit: Visit) -> String { "\(visit(name)), № \(number)" }
 
-    private func page(_ form: LookForm, status: Int) async throws(ProblemAnswer) -> PageReply {
+    private func page(_ form: AuditedReadForm, status: Int) async throws(ProblemAnswer) -> PageReply {
         let visit = form.visit
         let all: [ApprovalAnswer] = try await visit.node.list(.listApprovals)
         guard let approval = all.first(where: { String($0.number) == visit.name("approval") }) else {
             throw .noSuchPage(visit)
         }
-        let words = LookWords(visit)
+        let words = AuditedReadWords(visit)
         let title = ApprovalWords.state(of: approval, visit)
         let until = approval.isWaiting ? " · \(visit(Self.until)) \(words.day(approval.until))" : ""
         let head = ClerkWords(visit).head(
@@ -73,7 +74,7 @@ struct ApprovalsPage: Page {
         return .page(title: title, "\(head)<div class=\"wide stack\">\(form.summary)\(content)</div>", status: status)
     }
 
-    private func content(of approval: ApprovalAnswer, _ form: LookForm) async -> HTML {
+    private func content(of approval: ApprovalAnswer, _ form: AuditedReadForm) async -> HTML {
         let visit = form.visit
         let name: HTML = "<h2>\(visit.name(of: .request, approval.operation))</h2>"
         guard approval.isWaiting else { return "<section class=\"panel\">\(name)</section>" }
@@ -85,7 +86,7 @@ struct ApprovalsPage: Page {
             return try await RequestView(approval: approval, visit: visit).html()
                 + buttons(approval, form, isShown: true)
         } catch {
-            let problem = LookProblem(error, visit)
+            let problem = AuditedReadProblem(error, visit)
             let details: [HTML] = problem.details.map { " \(visit.language.sentence($0))" }
             return """
                 <section class="panel">\(name)<p class="remark bad">\(visit(Self.blind)) \(problem.text)\(details)</p>\
@@ -97,7 +98,7 @@ struct ApprovalsPage: Page {
     /// Returns the buttons that can succeed. An officer cannot approve an own request. Only the same role decides.
     ///
     /// - Parameter isShown: false if the page cannot show what the request does. No officer may agree blind.
-    private func buttons(_ approval: ApprovalAnswer, _ form: LookForm, isShown: Bool) -> HTML {
+    private func buttons(_ approval: ApprovalAnswer, _ form: AuditedReadForm, isShown: Bool) -> HTML {
         let visit = form.visit
         guard approval.isOwn(visit) || approval.waits(for: visit), visit.may(.decideApproval) else { return "" }
         let mayAgree = isShown && approval.waits(for: visit)
@@ -114,7 +115,7 @@ struct ApprovalsPage: Page {
             <p class="take">\(approve, if: mayAgree) \
             <button class="button" name="verb" value="withdraw">\(visit(decline))</button></p>
             """
-        return "<div class=\"panel\">\(visit.form(to: LookText.path(visit), content))</div>"
+        return "<div class=\"panel\">\(visit.form(to: AuditedReadText.path(visit), content))</div>"
     }
 
     // MARK: Texts

@@ -16,7 +16,7 @@ enum CardDecision {
     private static let mark = "cards"
 
     /// Returns the form beside a found person.
-    static func html(_ subject: String, _ kept: KeptAnswers.Kept, _ form: LookForm) -> HTML {
+    static func html(_ subject: String, _ kept: KeptAnswers.Kept, _ form: AuditedReadForm) -> HTML {
         let decision = DecisionForm.html("\(subject)-\(mark)", [part, restore], kept, form, isFolded: true) { form in
             form.row("records", CommonWords.cards, width: "w-n", hint: example)
                 + form.row("about", about, hint: unknown, isOptional: true)

@@ -2,7 +2,7 @@ import Contract
 import Law
 
 /// Certificate of convictions for a person who asks for it, for print. No node stores it.
-struct CertificatePage: LookPage {
+struct CertificatePage: AuditedReadPage {
     let path = "certificate"
     let look = Contract.Operation.certifyPerson
     let menu: MenuEntry? = MenuEntry(
@@ -19,7 +19,7 @@ struct CertificatePage: LookPage {
 
     func intro(_ visit: Visit) -> HTML { "\(visit(Self.meaning))" }
 
-    func fields(_ form: LookForm) -> HTML {
+    func fields(_ form: AuditedReadForm) -> HTML {
         let iin = form.row("iin", PersonPage.iin, more: " inputmode=\"numeric\" data-kind=\"iin\"")
         return """
             \(iin)\(DisclosurePage.subject(form))\(form.row("surname", PersonPage.surname))\
@@ -28,18 +28,18 @@ struct CertificatePage: LookPage {
             """
     }
 
-    func problems(_ visit: Visit) -> [LookProblem] {
-        var problems: [LookProblem] = []
+    func problems(_ visit: Visit) -> [AuditedReadProblem] {
+        var problems: [AuditedReadProblem] = []
         if Identification.number(reading: visit.field("iin"), isOfEntity: false) == nil {
-            problems.append(LookProblem("iin", visit(PersonPage.wrongNumber)))
+            problems.append(AuditedReadProblem("iin", visit(PersonPage.wrongNumber)))
         }
         let names = [("surname", PersonPage.surname), ("name", PersonPage.name)]
         let isNamed = names.contains { visit.field($0.0).contains(where: \.isLetter) }
         for (name, label) in names where visit.field(name).isEmpty || !isNamed {
-            problems.append(LookProblem(name, visit(label) + ". " + visit(Self.noName)))
+            problems.append(AuditedReadProblem(name, visit(label) + ". " + visit(Self.noName)))
         }
         if Day(written: visit.field("birth")) == nil {
-            problems.append(LookProblem("birth", visit(LookWords.wrongDay)))
+            problems.append(AuditedReadProblem("birth", visit(AuditedReadWords.wrongDay)))
         }
         return problems + DisclosurePage.wrongSubject(visit)
     }
@@ -53,11 +53,11 @@ struct CertificatePage: LookPage {
         return try await visit.node.ask(look, names: [:], query: [:], body: request.json)
     }
 
-    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: AuditedReadForm) throws(ContractError) -> HTML {
         let paper = try DisclosureAnswer(json: kept.answer)
         let visit = form.visit
         let note: HTML = "<p class=\"note\">\(visit(DisclosurePage.notStored)) SHA-256: \(paper.digest)</p>"
-        return "\(LookWords(visit).warnings(of: paper))\(PaperText.sheet(paper.text, kept, visit))\(note)"
+        return "\(AuditedReadWords(visit).warnings(of: paper))\(PaperText.sheet(paper.text, kept, visit))\(note)"
     }
 
     private static let meaning = Labels(

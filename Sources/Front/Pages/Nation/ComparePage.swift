@@ -2,7 +2,7 @@ import Contract
 import Law
 
 /// Persons, or records of persons without a name, side by side, with the form for the decision about them.
-struct ComparePage: LookPage {
+struct ComparePage: AuditedReadPage {
     let path = "conflicts/compare"
     let look = Contract.Operation.listConflicts
     let operations: [Contract.Operation] = [.listConflicts, .showRecord]
@@ -24,13 +24,13 @@ struct ComparePage: LookPage {
         guard visit.may(.listConflicts) else { return .empty }
         let which: HTML = "<span class=\"hidden\"> \(fields.map(\.1).joined(separator: ", "))</span>"
         let button: HTML = "<button class=\"button small\">\(visit(compare))\(which)</button>"
-        let hidden = fields.map { LookForm.hidden($0.0, $0.1) }
-        return visit.form(to: ComparePage().path, "\(hidden)\(LookForm.sameReasons(kept))\(button)")
+        let hidden = fields.map { AuditedReadForm.hidden($0.0, $0.1) }
+        return visit.form(to: ComparePage().path, "\(hidden)\(AuditedReadForm.sameReasons(kept))\(button)")
     }
 
     func title(_ visit: Visit) -> String { visit(ConflictsPage.question) }
 
-    func fields(_ form: LookForm) -> HTML {
+    func fields(_ form: AuditedReadForm) -> HTML {
         """
         \(form.row(Self.subjects, Self.subjectNumbers, hint: Self.example))<h3>\(form.visit(Self.orRecords))</h3>\
         \(form.row(Self.records[0], RecordComparison.first, hint: JoinRecords.numberHint))\
@@ -38,10 +38,10 @@ struct ComparePage: LookPage {
         """
     }
 
-    func problems(_ visit: Visit) -> [LookProblem] {
+    func problems(_ visit: Visit) -> [AuditedReadProblem] {
         let given = Self.records.count { !visit.field($0).isEmpty }
         let isValid = visit.field(Self.subjects).isEmpty ? given == 2 : given == 0 && Self.numbers(visit).count > 1
-        return isValid ? [] : [LookProblem(Self.subjects, visit(Self.noPair))]
+        return isValid ? [] : [AuditedReadProblem(Self.subjects, visit(Self.noPair))]
     }
 
     /// Returns no numbers if one of them is wrong.
@@ -52,7 +52,7 @@ struct ComparePage: LookPage {
     }
 
     func ask(_ visit: Visit) async throws(ProblemAnswer) -> JSONValue {
-        let reasons = LookQuery.of(visit)
+        let reasons = AuditedReadQuery.of(visit)
         guard visit.field(Self.subjects).isEmpty else {
             return .values(try await SubjectComparison.ask(Self.numbers(visit), reasons: reasons, visit).pairs)
         }
@@ -60,7 +60,7 @@ struct ComparePage: LookPage {
         return .values(try await RecordComparison.ask(numbers, reasons: reasons, visit).records)
     }
 
-    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: AuditedReadForm) throws(ContractError) -> HTML {
         let visit = form.visit
         guard !kept.field(Self.subjects).isEmpty else {
             let comparison = RecordComparison(records: try RecordAnswer.list(kept.answer), visit: visit)

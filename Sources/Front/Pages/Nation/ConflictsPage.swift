@@ -3,7 +3,7 @@ import Law
 
 /// List of all who may be one person: subjects that wait for a decision, then similar records of persons without a
 /// name. Each line leads to `ComparePage`.
-struct ConflictsPage: LookPage {
+struct ConflictsPage: AuditedReadPage {
     let path = "conflicts"
     let look = Contract.Operation.listConflicts
     let operations: [Contract.Operation] = [.listConflicts, .listCandidates]
@@ -14,7 +14,7 @@ struct ConflictsPage: LookPage {
 
     func intro(_ visit: Visit) -> HTML { "\(visit(Self.meaning))" }
 
-    func fields(_ form: LookForm) -> HTML {
+    func fields(_ form: AuditedReadForm) -> HTML {
         let visit = form.visit
         let choices = [("", visit(Self.all)), ("true", visit(Self.divided))]
         // The desk leads to either list. A submitted choice comes first.
@@ -29,11 +29,12 @@ struct ConflictsPage: LookPage {
         var (subjects, records) = (ListPage(json: .array([])), ListPage(json: .array([])))
         let hasSubjects = number.isEmpty && visit.field("list") != "records"
         if hasSubjects {
-            subjects = try await visit.node.page(look, query: LookQuery.of(visit, ["divided": divided]), body: nil)
+            subjects = try await visit.node.page(
+                look, query: AuditedReadQuery.of(visit, ["divided": divided]), body: nil)
         }
         // Similar records begin on the last page of the subjects.
         if subjects.next == nil, divided.isEmpty || !number.isEmpty {
-            var query = LookQuery.of(visit, ["number": number])
+            var query = AuditedReadQuery.of(visit, ["number": number])
             if hasSubjects { query["after"] = nil }
             records = try await visit.node.page(.listCandidates, query: query, body: nil)
         }
@@ -43,7 +44,7 @@ struct ConflictsPage: LookPage {
         ])
     }
 
-    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: AuditedReadForm) throws(ContractError) -> HTML {
         let (subjects, records) = (try Paging.page(kept.answer["subjects"]), try Paging.page(kept.answer["records"]))
         let (pairs, similar) = (try ConflictAnswer.list(subjects.json), try CandidateAnswer.list(records.json))
         let visit = form.visit
@@ -54,7 +55,7 @@ struct ConflictsPage: LookPage {
         guard !rows.isEmpty else {
             return uncompared > 0 ? gap : "<div class=\"panel\"><h2>\(visit(Self.none))</h2></div>"
         }
-        let table = LookText.table(visit(Self.question), [Self.who, Self.why, Self.since, nil], rows, visit)
+        let table = AuditedReadText.table(visit(Self.question), [Self.who, Self.why, Self.since, nil], rows, visit)
         let next =
             Paging.next(subjects.next, kept, visit) + Paging.next(records.next, with: ["list": "records"], kept, visit)
         return "<div class=\"panel\">\(gap)\(table)\(next)</div>"
@@ -77,7 +78,7 @@ struct ConflictsPage: LookPage {
     }
 
     private func row(_ question: SubjectComparison, _ kept: KeptAnswers.Kept, _ visit: Visit) -> HTML {
-        let words = LookWords(visit)
+        let words = AuditedReadWords(visit)
         let names: [HTML] = question.sides.map { side in
             var sought = side
             sought.accounts.removeAll { !$0.isOpenSearch }
@@ -96,7 +97,7 @@ struct ConflictsPage: LookPage {
     }
 
     private func row(_ pair: CandidateAnswer, _ kept: KeptAnswers.Kept, _ visit: Visit) -> HTML {
-        let words = LookWords(visit)
+        let words = AuditedReadWords(visit)
         let sides: [HTML] = pair.sides.map { "<p>\(words.record($0.number)) \(words.kind($0.kind))</p>" }
         let state = pair.isReviewed ? visit(ComparePage.compared) : ""
         return """

@@ -22,8 +22,8 @@ enum DecisionForm {
     ///   - isFolded: true if the page has another purpose than this decision.
     ///   - fields: returns further fields of the form.
     static func html(
-        _ part: String, _ choices: [Choice], _ kept: KeptAnswers.Kept, _ form: LookForm, isFolded: Bool = false,
-        fields: (LookForm) -> HTML = { _ in "" }
+        _ part: String, _ choices: [Choice], _ kept: KeptAnswers.Kept, _ form: AuditedReadForm, isFolded: Bool = false,
+        fields: (AuditedReadForm) -> HTML = { _ in "" }
     ) -> HTML {
         let visit = form.visit
         if let outcome = kept.outcomes[part] {
@@ -32,17 +32,17 @@ enum DecisionForm {
         let own = form.part(id: id(of: part))
         let picks: HTML = choices.isEmpty ? .empty : picks(choices, own)
         let content: HTML = """
-            \(LookForm.hidden("answer", kept.key))\(LookForm.hidden("part", part))\(fields(own))\(picks)\
-            \(own.row("basis", LookForm.basis, width: "w-n", hint: ActRows.nameless))\
+            \(AuditedReadForm.hidden("answer", kept.key))\(AuditedReadForm.hidden("part", part))\(fields(own))\(picks)\
+            \(own.row("basis", AuditedReadForm.basis, width: "w-n", hint: ActRows.nameless))\
             <button class="button first">\(visit(record))</button>
             """
         return """
             <details id="\(own.id)"\(" open", if: !isFolded || form.id == own.id)><summary>\(visit(decide))</summary>\
-            \(visit.form(to: LookText.path(visit), content))</details>
+            \(visit.form(to: AuditedReadText.path(visit), content))</details>
             """
     }
 
-    private static func picks(_ choices: [Choice], _ form: LookForm) -> HTML {
+    private static func picks(_ choices: [Choice], _ form: AuditedReadForm) -> HTML {
         let visit = form.visit
         let chosen = choices.count == 1 ? choices[0].value : visit.field("decision")
         let buttons: [HTML] = choices.map { choice in
@@ -61,10 +61,10 @@ enum DecisionForm {
             """
     }
 
-    static func problems(_ visit: Visit) -> [LookProblem] {
-        var problems: [LookProblem] = []
-        if visit.field("decision").isEmpty { problems.append(LookProblem("decision", visit(noDecision))) }
-        if visit.field("basis").isEmpty { problems.append(LookProblem("basis", visit(LookForm.noBasis))) }
+    static func problems(_ visit: Visit) -> [AuditedReadProblem] {
+        var problems: [AuditedReadProblem] = []
+        if visit.field("decision").isEmpty { problems.append(AuditedReadProblem("decision", visit(noDecision))) }
+        if visit.field("basis").isEmpty { problems.append(AuditedReadProblem("basis", visit(AuditedReadForm.noBasis))) }
         return problems
     }
 

@@ -2,7 +2,7 @@ import Contract
 import Law
 
 /// Answer sheet for a person who asks for the own data, for print. No node stores it.
-struct DisclosurePage: LookPage {
+struct DisclosurePage: AuditedReadPage {
     let path = "disclose"
     let look = Contract.Operation.disclosePerson
     let menu: MenuEntry? = MenuEntry(
@@ -18,27 +18,27 @@ struct DisclosurePage: LookPage {
 
     func intro(_ visit: Visit) -> HTML { "\(visit(Self.meaning))" }
 
-    func fields(_ form: LookForm) -> HTML {
+    func fields(_ form: AuditedReadForm) -> HTML {
         let iin = form.row("iin", PersonPage.iin, more: " inputmode=\"numeric\" data-kind=\"iin\"")
         return "\(iin)\(Self.subject(form))\(PaperText.languages(form))"
     }
 
     /// Returns the field for one of several persons with the number.
-    static func subject(_ form: LookForm) -> HTML {
+    static func subject(_ form: AuditedReadForm) -> HTML {
         form.row("subject", SubjectView.number, hint: severalHaveIt, isOptional: true, more: " inputmode=\"numeric\"")
     }
 
-    func problems(_ visit: Visit) -> [LookProblem] {
+    func problems(_ visit: Visit) -> [AuditedReadProblem] {
         let isNumber = Identification.number(reading: visit.field("iin"), isOfEntity: false) != nil
-        let wrongNumber = LookProblem("iin", visit(PersonPage.wrongNumber))
+        let wrongNumber = AuditedReadProblem("iin", visit(PersonPage.wrongNumber))
         return (isNumber ? [] : [wrongNumber]) + Self.wrongSubject(visit)
     }
 
     /// Returns a problem if the subject is not a number. The node would not learn which person the officer means.
-    static func wrongSubject(_ visit: Visit) -> [LookProblem] {
+    static func wrongSubject(_ visit: Visit) -> [AuditedReadProblem] {
         let subject = visit.field("subject")
         guard !subject.isEmpty, UInt64(subject) == nil else { return [] }
-        return [LookProblem("subject", visit(notSubject))]
+        return [AuditedReadProblem("subject", visit(notSubject))]
     }
 
     func ask(_ visit: Visit) async throws(ProblemAnswer) -> JSONValue {
@@ -48,7 +48,7 @@ struct DisclosurePage: LookPage {
         return try await visit.node.ask(look, names: [:], query: [:], body: request.json)
     }
 
-    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: AuditedReadForm) throws(ContractError) -> HTML {
         let sheet = try DisclosureAnswer(json: kept.answer)
         let visit = form.visit
         let note: HTML = "<p class=\"note\">\(visit(Self.notStored)) SHA-256: \(sheet.digest)</p>"
@@ -56,7 +56,7 @@ struct DisclosurePage: LookPage {
             <p class="remark warn">\(visit(FactWords.perhaps)): \(sheet.perhaps.joined(separator: ", ")). \
             \(visit(Self.withoutOthers))</p>
             """
-        let warnings = LookWords(visit).warnings(of: sheet)
+        let warnings = AuditedReadWords(visit).warnings(of: sheet)
         return "\(warnings)\(others, if: !sheet.perhaps.isEmpty)\(PaperText.sheet(sheet.text, kept, visit))\(note)"
     }
 

@@ -2,7 +2,7 @@ import Contract
 import Law
 
 /// Settings, officers, policies and journal on one page, for an authority that checks how personal data are protected.
-struct EvidencePage: LookPage {
+struct EvidencePage: AuditedReadPage {
     let path = "journal/evidence"
     let look = Contract.Operation.showJournal
     let operations: [Contract.Operation] = [.showConfig, .listOfficers, .listRecords, .showJournal]
@@ -11,14 +11,14 @@ struct EvidencePage: LookPage {
 
     func intro(_ visit: Visit) -> HTML { "\(visit(Self.meaning))" }
 
-    func fields(_ form: LookForm) -> HTML { JournalPage.dayRows(form) + LineLimit.row(form) }
+    func fields(_ form: AuditedReadForm) -> HTML { AuditLogPage.dayRows(form) + LineLimit.row(form) }
 
-    func problems(_ visit: Visit) -> [LookProblem] { JournalPage.wrongDays(visit) }
+    func problems(_ visit: Visit) -> [AuditedReadProblem] { AuditLogPage.wrongDays(visit) }
 
     func ask(_ visit: Visit) async throws(ProblemAnswer) -> JSONValue {
         let kind = visit.catalogue.edition(on: visit.today).presentation.policies
         let ofCards = ListedCards.query.merging(["kind": kind, "newest": "true", "limit": visit.field("limit")]) { $1 }
-        let ofJournal = LookQuery.of(visit, JournalPage.days(visit))
+        let ofJournal = AuditedReadQuery.of(visit, AuditLogPage.days(visit))
         let queries: [(name: String, operation: Contract.Operation, query: [String: String])] = [
             ("settings", .showConfig, [:]), ("officers", .listOfficers, [:]),
             ("policies", .listRecords, ofCards.filter { !$0.value.isEmpty }), ("journal", look, ofJournal),
@@ -30,7 +30,7 @@ struct EvidencePage: LookPage {
         return .object(parts)
     }
 
-    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: AuditedReadForm) throws(ContractError) -> HTML {
         let visit = form.visit
         let words = ClerkWords(visit)
         func part(_ name: String) -> JSONValue { kept.answer[name] ?? .null }
@@ -49,7 +49,7 @@ struct EvidencePage: LookPage {
             (visit(ClusterSettings.title), ClusterSettings.list(settings, visit)),
             (visit(OfficersPage.name), OfficersPage.table(officers, visit)),
             (visit(Self.policies), policies + LineLimit.note(cards.count, kept, visit)),
-            (visit(JournalPage.name), JournalPage.table(lines, visit) + LineLimit.note(lines.count, kept, visit)),
+            (visit(AuditLogPage.name), AuditLogPage.table(lines, visit) + LineLimit.note(lines.count, kept, visit)),
         ]
         let panels: [HTML] = parts.map { "<section class=\"panel\"><h2>\($0.0)</h2>\($0.1)</section>" }
         return "\(panels)"

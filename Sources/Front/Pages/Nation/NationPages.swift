@@ -2,9 +2,9 @@
 enum NationPages {
     static let all: [any Page] = [
         PersonPage(), AccountsPage(), AccountListPage(), AccountEntryPage(), ConflictsPage(),
-        ComparePage(), DisclosurePage(), CertificatePage(), PersonalMattersPage(), PersonalMatterPage(),
+        ComparePage(), DisclosurePage(), CertificatePage(), RestrictionCasesPage(), RestrictionCasePage(),
         RestrictionPage(), PersonalExpiredPage(),
-        PublicListPage(), JournalPage(), ProofsPage(), EvidencePage(), ApprovalsPage(), OutboxPage(), SendersPage(),
+        PublicListPage(), AuditLogPage(), ProofsPage(), EvidencePage(), ApprovalsPage(), OutboxPage(), SendersPage(),
         OfficersPage(), PersonListPage(), PlatePage(), ResourcesPage(),
     ]
 }

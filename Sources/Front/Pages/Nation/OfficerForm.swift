@@ -8,27 +8,27 @@ enum OfficerForm {
     }
 
     /// Returns a folded form for each verb. A refused one is open, with its fields and problems.
-    static func html(_ form: LookForm) -> HTML {
+    static func html(_ form: AuditedReadForm) -> HTML {
         let visit = form.visit
         let parts: [HTML] = Verb.allCases.map { verb in
             let own = form.part(id: verb.rawValue)
             let title = visit(title(of: verb))
             let content: HTML = """
-                \(LookForm.hidden("verb", verb.rawValue))\(own.row("login", login, hint: loginHint))\
+                \(AuditedReadForm.hidden("verb", verb.rawValue))\(own.row("login", login, hint: loginHint))\
                 \(rows(of: verb, own))\(ActRows.html(own))\
                 \(OwnPassword.rows(own))\
                 <button class="button first">\(title)</button>
                 """
             return """
                 <details class="panel" id="\(own.id)"\(" open", if: own.id == form.id)><summary>\(title)</summary>\
-                \(visit.form(to: LookText.path(visit), sendsFiles: true, content))</details>
+                \(visit.form(to: AuditedReadText.path(visit), sendsFiles: true, content))</details>
                 """
         }
         return "\(parts)"
     }
 
     /// Returns the fields that belong to the verb. The node refuses all others.
-    private static func rows(of verb: Verb, _ form: LookForm) -> HTML {
+    private static func rows(of verb: Verb, _ form: AuditedReadForm) -> HTML {
         let visit = form.visit
         switch verb {
         case .add:
@@ -46,7 +46,7 @@ enum OfficerForm {
         }
     }
 
-    private static func accessRows(_ form: LookForm) -> HTML {
+    private static func accessRows(_ form: AuditedReadForm) -> HTML {
         """
         \(form.day("from", firstDay))\(form.day("to", lastDay))\
         \(form.row("iin", person, hint: personHint, isOptional: true, more: " inputmode=\"numeric\""))\

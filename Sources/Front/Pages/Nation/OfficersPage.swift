@@ -15,7 +15,7 @@ struct OfficersPage: Page {
             issued =
                 "<section class=\"panel\" role=\"status\">\(title)\(RequestResult(kept: kept).html(visit))</section>"
         }
-        return .page(title: visit(Self.name), try await page(LookForm(visit: visit), above: issued))
+        return .page(title: visit(Self.name), try await page(AuditedReadForm(visit: visit), above: issued))
     }
 
     /// Changes an officer. No node shows the new password or token again, so the answer is kept for ten minutes.
@@ -30,9 +30,10 @@ struct OfficersPage: Page {
             guard error.code != ApprovalsPage.waits else {
                 return .page(
                     title: visit(Self.name),
-                    try await page(LookForm(visit: shown, id: ""), above: Self.waiting(error, visit)))
+                    try await page(AuditedReadForm(visit: shown, id: ""), above: Self.waiting(error, visit)))
             }
-            let form = LookForm(visit: shown, problems: [LookProblem(error, visit)], id: visit.field("verb"))
+            let form = AuditedReadForm(
+                visit: shown, problems: [AuditedReadProblem(error, visit)], id: visit.field("verb"))
             return .page(title: visit(Self.name), try await page(form), status: error.status)
         }
     }
@@ -51,13 +52,13 @@ struct OfficersPage: Page {
             """
     }
 
-    private func page(_ form: LookForm, above: HTML = .empty) async throws(ProblemAnswer) -> HTML {
+    private func page(_ form: AuditedReadForm, above: HTML = .empty) async throws(ProblemAnswer) -> HTML {
         let visit = form.visit
         let officers: [OfficerAnswer] = try await visit.node.list(.listOfficers)
         let isProtected = officers.contains { $0.role == OfficerRole.dpo.rawValue && !$0.isDisabled }
         let warning: HTML = "<p class=\"remark warn\">\(visit(Self.nobody))</p>"
         return """
-            \(LookText.head(visit(Self.name), "\(visit(Self.meaning))"))<div class="wide stack">\(above)\
+            \(AuditedReadText.head(visit(Self.name), "\(visit(Self.meaning))"))<div class="wide stack">\(above)\
             \(form.summary)\(warning, if: !isProtected)<div class="panel">\(Self.table(officers, visit))</div>\
             \(OfficerForm.html(form), if: visit.may(.changeOfficer))</div>
             """
@@ -76,7 +77,7 @@ struct OfficersPage: Page {
                 <td>\(post)</td><td>\(role)\(place)</td><td>\(days)</td></tr>
                 """
         }
-        return LookText.table(visit(Self.name), [Self.officer, Self.post, Self.role, Self.days], rows, visit)
+        return AuditedReadText.table(visit(Self.name), [Self.officer, Self.post, Self.role, Self.days], rows, visit)
     }
 
     static let name = Labels(en: "Officers", kk: "Қызметкерлер", ru: "Сотрудники")

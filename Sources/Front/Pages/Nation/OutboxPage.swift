@@ -12,7 +12,8 @@ struct OutboxPage: Page {
         let taken = kept.flatMap { try? OutboxAnswer(json: $0.answer) }?.messages
         let isPrint = visit.query["answer"] != nil && kept?.field("verb") != Self.identify
         let above = isPrint ? letters(taken, visit) : .empty
-        return .page(title: visit(Self.name), try await page(LookForm(visit: visit), above: above, taken: taken ?? []))
+        return .page(
+            title: visit(Self.name), try await page(AuditedReadForm(visit: visit), above: above, taken: taken ?? []))
     }
 
     /// Takes, confirms or releases messages. The node gives new messages only once, so the letters are kept for ten
@@ -31,7 +32,7 @@ struct OutboxPage: Page {
             let key = await visit.answers.keep(answer.json, for: visit, acts: acts)
             return .redirect(visit.link(path) + "?answer=" + key)
         } catch {
-            let form = LookForm(visit: visit, problems: [LookProblem(error, visit)])
+            let form = AuditedReadForm(visit: visit, problems: [AuditedReadProblem(error, visit)])
             return .page(
                 title: visit(Self.name), try await page(form, above: form.summary), status: error.status)
         }
@@ -46,7 +47,7 @@ struct OutboxPage: Page {
     }
 
     private func page(
-        _ form: LookForm, above: HTML, taken: [OutboxAnswer.Message] = []
+        _ form: AuditedReadForm, above: HTML, taken: [OutboxAnswer.Message] = []
     ) async throws(ProblemAnswer) -> HTML {
         let visit = form.visit
         let page = try await visit.node.page(.listOutbox, query: visit.query.filter { $0.key == "after" }, body: nil)
@@ -57,15 +58,15 @@ struct OutboxPage: Page {
             Self.row(message, papers: taken.first { $0.id == message.id }?.papers ?? [], visit, hasBox: mayChange)
         }
         let heads = [Self.message, Self.day, Self.until, CommonWords.state]
-        let table: HTML = "<div class=\"panel\">\(LookText.table(visit(Self.name), heads, rows, visit))</div>"
+        let table: HTML = "<div class=\"panel\">\(AuditedReadText.table(visit(Self.name), heads, rows, visit))</div>"
         let none: HTML = "<div class=\"panel\"><p>\(visit(Self.none))</p></div>"
         let list = rows.isEmpty ? none : mayChange ? choices(table, form) : table
         let new: HTML = """
-            \(LookForm.hidden("verb", Self.take))<button class="button first">\(visit(Self.write))</button>
+            \(AuditedReadForm.hidden("verb", Self.take))<button class="button first">\(visit(Self.write))</button>
             """
         let acts: HTML = visit.form(to: path, new) + addressees(of: answer, visit)
         return """
-            \(LookText.head(visit(Self.name), "\(visit(Self.meaning))"))<div class="wide answered">\(above)\
+            \(AuditedReadText.head(visit(Self.name), "\(visit(Self.meaning))"))<div class="wide answered">\(above)\
             \(acts, if: mayChange)\(list)\(Paging.link(page.next, visit))</div>
             """
     }
@@ -74,12 +75,13 @@ struct OutboxPage: Page {
     private func addressees(of list: OutboxAnswer, _ visit: Visit) -> HTML {
         let printed = list.messages.filter { $0.state == "taken" }.prefix(Limits.outboxMessages)
         guard !printed.isEmpty else { return .empty }
-        let fields = printed.map { LookForm.hidden("message", $0.id) } + [LookForm.hidden("verb", Self.identify)]
+        let fields =
+            printed.map { AuditedReadForm.hidden("message", $0.id) } + [AuditedReadForm.hidden("verb", Self.identify)]
         return visit.form(to: path, "\(fields)<button class=\"button\">\(visit(Self.showAddressees))</button>")
     }
 
     /// Returns the form for marked messages.
-    private func choices(_ table: HTML, _ form: LookForm) -> HTML {
+    private func choices(_ table: HTML, _ form: AuditedReadForm) -> HTML {
         let visit = form.visit
         let proof = form.row("basis", Self.proof, width: "w-n", hint: Self.proofHint)
         let verbs = [(Self.confirm, Self.delivered), (Self.take, Self.again), (Self.release, Self.permitted)]

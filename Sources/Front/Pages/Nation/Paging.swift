@@ -17,10 +17,10 @@ enum Paging {
 
     /// Returns a button that submits the query of a result again, with some other values.
     static func button(_ label: Labels, _ values: [String: String], _ kept: KeptAnswers.Kept, _ visit: Visit) -> HTML {
-        let same = kept.form.filter { values[$0.name] == nil }.map { LookForm.hidden($0.name, $0.text) }
-        let other = values.sorted { $0.key < $1.key }.map { LookForm.hidden($0.key, $0.value) }
+        let same = kept.form.filter { values[$0.name] == nil }.map { AuditedReadForm.hidden($0.name, $0.text) }
+        let other = values.sorted { $0.key < $1.key }.map { AuditedReadForm.hidden($0.key, $0.value) }
         return visit.form(
-            to: LookText.path(visit),
+            to: AuditedReadText.path(visit),
             "\(same)\(other)<p class=\"acts\"><button class=\"button\">\(visit(label))</button></p>")
     }
 

@@ -3,7 +3,7 @@ import Law
 import Sheets
 
 /// Checks every IIN of an uploaded file, and lists wanted persons first. Each IIN has its own audit log entry.
-struct PersonListPage: LookPage {
+struct PersonListPage: AuditedReadPage {
     let path = "persons/list"
     let look = Contract.Operation.findPersons
     let button = Labels(en: "Check", kk: "Тексеру", ru: "Проверить")
@@ -13,7 +13,7 @@ struct PersonListPage: LookPage {
 
     func intro(_ visit: Visit) -> HTML { "\(visit(Self.formats))" }
 
-    func fields(_ form: LookForm) -> HTML { form.file("file", Self.file, isOptional: false) }
+    func fields(_ form: AuditedReadForm) -> HTML { form.file("file", Self.file, isOptional: false) }
 
     func ask(_ visit: Visit) async throws(ProblemAnswer) -> JSONValue {
         let lines: [IINList.Line]
@@ -34,12 +34,12 @@ struct PersonListPage: LookPage {
                     iin: line.text, basis: visit.field("basis"), purpose: visit.field("purpose"))
                 if line.isReadable, failure == nil { found = try await visit.node.ask(look, body: request) }
             } catch  where error.code == "damaged" {
-                damage = LookProblem(error, visit).text
+                damage = AuditedReadProblem(error, visit).text
             } catch {
                 // A failure in the middle must not hide the wanted persons before it.
                 guard first != nil || error.local != nil || !results.isEmpty else { throw error }
                 local = error.local
-                if local == nil || error.code != "no-line" { failure = LookProblem(error, visit).text }
+                if local == nil || error.code != "no-line" { failure = AuditedReadProblem(error, visit).text }
             }
             first = first ?? found
             results.append(
@@ -53,7 +53,7 @@ struct PersonListPage: LookPage {
         return .members(["results": .array(results), "freshness": .values(first?.freshness ?? [])])
     }
 
-    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: AuditedReadForm) throws(ContractError) -> HTML {
         let (fields, visit) = (try JSONFields(kept.answer), form.visit)
         var rows: [WantedAnswer.State?: [HTML]] = [:]
         for result in try fields.list("results") {
@@ -65,12 +65,12 @@ struct PersonListPage: LookPage {
             rows[state].map { (title: "\(visit(Self.heading(state))): \(visit.number($0.count))", rows: $0) }
         }
         let panels: [HTML] = groups.map { title, rows in
-            let table = LookText.table(title, [PersonPage.iin, Self.line, Self.result, nil], rows, visit)
+            let table = AuditedReadText.table(title, [PersonPage.iin, Self.line, Self.result, nil], rows, visit)
             return "<section class=\"panel\"><h2>\(title)</h2>\(table)</section>"
         }
         let summary = groups.map(\.title).joined(separator: " · ")
         let known: [FreshnessAnswer] = try fields.values("freshness")
-        let freshness = known.isEmpty ? .empty : LookWords(visit).freshness(known)
+        let freshness = known.isEmpty ? .empty : AuditedReadWords(visit).freshness(known)
         return "<p role=\"status\"><b>\(summary)</b></p>\(freshness)\(panels)"
     }
 
@@ -87,9 +87,9 @@ struct PersonListPage: LookPage {
         let local: RecordListAnswer? = try result.optionalValue("local")
         if local != nil { text = visit(LocalWords.notAsked) }
         let cards = local.map { LocalCards(found: $0, visit: visit).list } ?? .empty
-        let button: HTML = "<button class=\"button\">\(visit(LookText.show))</button>"
+        let button: HTML = "<button class=\"button\">\(visit(AuditedReadText.show))</button>"
         let open = visit.form(
-            to: PersonPage().path, LookForm.hidden("iin", number) + LookForm.sameReasons(kept) + button)
+            to: PersonPage().path, AuditedReadForm.hidden("iin", number) + AuditedReadForm.sameReasons(kept) + button)
         return """
             <tr><th scope="row">\(number)<br>\(names.joined(separator: "; "))</th><td>\(place)</td>\
             <td>\(text)\(cards)</td><td>\(open, if: !names.isEmpty)</td></tr>

@@ -3,7 +3,7 @@ import Law
 
 extension PersonPage {
     /// Returns whether the person is wanted.
-    func headline(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func headline(_ kept: KeptAnswers.Kept, _ form: AuditedReadForm) throws(ContractError) -> HTML {
         let found = try PersonFindAnswer(json: kept.answer)
         let chosen = found.subjects.count > 1 ? chosen(in: found, form.visit) : nil
         return WantedView(form.visit).banner(WantedAnswer(found, about: chosen))
@@ -17,10 +17,10 @@ extension PersonPage {
     }
 
     /// Returns the only subject, or the subject that the visitor chose, or a list without details.
-    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: AuditedReadForm) throws(ContractError) -> HTML {
         let found = try PersonFindAnswer(json: kept.answer)
         let visit = form.visit
-        let words = LookWords(visit)
+        let words = AuditedReadWords(visit)
         let freshness = words.freshness(found.freshness) + words.derivation(found.derivedPercent)
         if let subject = chosen(in: found, visit) {
             let back: HTML = "<p><a href=\"\(visit.link(path))?answer=\(kept.key)\">\(visit(Self.allFound))</a></p>"
@@ -38,7 +38,7 @@ extension PersonPage {
     }
 
     private func list(_ found: PersonFindAnswer, _ kept: KeptAnswers.Kept, _ visit: Visit) -> HTML {
-        let words = LookWords(visit)
+        let words = AuditedReadWords(visit)
         let rows: [HTML] = found.subjects.map { subject in
             let mark = WantedView(visit).mark(WantedAnswer(found, about: subject))
             let address = visit.link(path) + "?answer=\(kept.key)&subject=\(subject.subject)"
@@ -60,7 +60,7 @@ extension PersonPage {
                 <td>\(subject.birth.map(words.day) ?? "–")</td><td>\(places.joined(separator: ", "))</td></tr>
                 """
         }
-        let table = LookText.table(visit(Self.choose), [Self.fullName, Self.birth, Self.places], rows, visit)
+        let table = AuditedReadText.table(visit(Self.choose), [Self.fullName, Self.birth, Self.places], rows, visit)
         return "<div class=\"panel\"><h2>\(visit(Self.choose))</h2>\(table)</div>"
     }
 

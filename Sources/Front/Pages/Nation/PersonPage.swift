@@ -2,7 +2,7 @@ import Contract
 import Law
 
 /// Search for a person or an organisation in the whole nation.
-struct PersonPage: LookPage {
+struct PersonPage: AuditedReadPage {
     let path = "persons"
     let look = Contract.Operation.findPersons
     let menu: MenuEntry? = MenuEntry(Labels(en: "Persons", kk: "Адамдар", ru: "Лица"), place: 100)
@@ -19,7 +19,7 @@ struct PersonPage: LookPage {
         "<a href=\"\(visit.link(PersonListPage().path))\">\(visit(PersonListPage.name))</a>"
     }
 
-    func fields(_ form: LookForm) -> HTML {
+    func fields(_ form: AuditedReadForm) -> HTML {
         let visit = form.visit
         let digits: HTML = " inputmode=\"numeric\" data-kind="
         return """
@@ -33,32 +33,32 @@ struct PersonPage: LookPage {
             """
     }
 
-    func problems(_ visit: Visit) -> [LookProblem] {
+    func problems(_ visit: Visit) -> [AuditedReadProblem] {
         let (iin, bin) = (visit.field("iin"), visit.field("bin"))
         let isByFacts = Self.facts.contains { !visit.field($0).isEmpty }
         switch [!iin.isEmpty || isByFacts, !bin.isEmpty].count(where: { $0 }) {
-        case 0: return [LookProblem("iin", visit(Self.nothing))]
+        case 0: return [AuditedReadProblem("iin", visit(Self.nothing))]
         case 1: break
-        default: return [LookProblem("bin", visit(Self.several))]
+        default: return [AuditedReadProblem("bin", visit(Self.several))]
         }
         if !iin.isEmpty, Identification.number(reading: iin, isOfEntity: false) == nil {
-            return [LookProblem("iin", visit(Self.wrongNumber))]
+            return [AuditedReadProblem("iin", visit(Self.wrongNumber))]
         }
         if !bin.isEmpty, Identification.number(reading: bin, isOfEntity: true) == nil {
-            return [LookProblem("bin", visit(Self.wrongNumber))]
+            return [AuditedReadProblem("bin", visit(Self.wrongNumber))]
         }
         guard isByFacts else { return [] }
-        var problems: [LookProblem] = []
+        var problems: [AuditedReadProblem] = []
         let birth = visit.field("birth")
         if !birth.isEmpty, Day(written: birth) == nil, Day.birthYear(birth) == nil {
-            problems.append(LookProblem("birth", visit(LookWords.wrongDay)))
+            problems.append(AuditedReadProblem("birth", visit(AuditedReadWords.wrongDay)))
         }
         guard visit.field("document").isEmpty, iin.isEmpty else { return problems }
         let names = ["surname", "name", "patronymic"].map { visit.field($0) }.filter { !$0.isEmpty }
         if names.isEmpty {
-            problems.append(LookProblem("surname", visit(Self.noNameGiven)))
+            problems.append(AuditedReadProblem("surname", visit(Self.noNameGiven)))
         } else if names.count == 1, birth.isEmpty, !names[0].contains(" ") {
-            problems.append(LookProblem("birth", visit(Self.oneFact)))
+            problems.append(AuditedReadProblem("birth", visit(Self.oneFact)))
         }
         return problems
     }

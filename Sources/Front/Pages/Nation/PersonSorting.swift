@@ -8,7 +8,7 @@ enum PersonSorting {
     private static let prefix = "subject-"
 
     /// Returns the form, or the result if the decision was made.
-    static func html(_ sides: [ConflictAnswer.Side], _ kept: KeptAnswers.Kept, _ form: LookForm) -> HTML {
+    static func html(_ sides: [ConflictAnswer.Side], _ kept: KeptAnswers.Kept, _ form: AuditedReadForm) -> HTML {
         let visit = form.visit
         let part = ([decision] + sides.map(\.subject)).joined(separator: "-")
         // No choice is made before, because only the official can say who is one person.
@@ -19,7 +19,7 @@ enum PersonSorting {
                 let label = Labels(en: name, kk: name, ru: name)
                 return own.choice(prefix + side.subject, label, choices, isOptional: false)
             }
-            return "\(LookForm.hidden("decision", decision))<p class=\"note\">\(visit(meaning))</p>\(rows)"
+            return "\(AuditedReadForm.hidden("decision", decision))<p class=\"note\">\(visit(meaning))</p>\(rows)"
         }
     }
 

@@ -2,7 +2,7 @@ import Contract
 import Law
 
 /// Search for the records that name a number plate. A plate is personal data, so the search is audited.
-struct PlatePage: LookPage {
+struct PlatePage: AuditedReadPage {
     let path = "plates"
     let look = Contract.Operation.findPlate
     let button = CommonWords.find
@@ -11,14 +11,14 @@ struct PlatePage: LookPage {
 
     func intro(_ visit: Visit) -> HTML { visit.visitor.place == nil ? .empty : "\(visit(Self.onlyLocal))" }
 
-    func fields(_ form: LookForm) -> HTML { form.row("plate", Self.plate) }
+    func fields(_ form: AuditedReadForm) -> HTML { form.row("plate", Self.plate) }
 
     func ask(_ visit: Visit) async throws(ProblemAnswer) -> JSONValue {
         let query = ListedCards.query.merging(["plate": visit.field("plate"), "newest": "true"]) { $1 }
-        return try await visit.node.ask(look, names: [:], query: LookQuery.of(visit, query), body: nil)
+        return try await visit.node.ask(look, names: [:], query: AuditedReadQuery.of(visit, query), body: nil)
     }
 
-    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: AuditedReadForm) throws(ContractError) -> HTML {
         let (found, visit) = (try RecordListAnswer(json: kept.answer), form.visit)
         let words = ClerkWords(visit)
         let rows = found.records.map { RecordList.row($0, words) }

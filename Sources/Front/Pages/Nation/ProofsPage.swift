@@ -12,7 +12,7 @@ struct ProofsPage: Page {
         if let size = visit.query["head"], let head = heads.first(where: { String($0.size) == size }) {
             return Self.file("head-\(size).txt", head.note)
         }
-        return .page(title: visit(Self.title), Self.page(heads, LookForm(visit: visit)))
+        return .page(title: visit(Self.title), Self.page(heads, AuditedReadForm(visit: visit)))
     }
 
     /// Makes a proof as a file.
@@ -24,7 +24,7 @@ struct ProofsPage: Page {
                 .proveEntry, query: query.filter { !$0.value.isEmpty })
             return Self.file("proof-\(answer.log)-\(answer.index).txt", answer.proof)
         } catch {
-            let form = LookForm(visit: visit, problems: [LookProblem(error, visit)])
+            let form = AuditedReadForm(visit: visit, problems: [AuditedReadProblem(error, visit)])
             let heads: [HeadAnswer] = try await visit.node.list(.listHeads)
             return .page(title: visit(Self.title), Self.page(heads, form), status: error.status)
         }
@@ -34,18 +34,18 @@ struct ProofsPage: Page {
         .file(name: name, type: "text/plain; charset=utf-8", Array(text.utf8))
     }
 
-    private static func page(_ heads: [HeadAnswer], _ form: LookForm) -> HTML {
+    private static func page(_ heads: [HeadAnswer], _ form: AuditedReadForm) -> HTML {
         let visit = form.visit
         let content: HTML = """
             <div class="sheet"><section><h2>\(visit(prove))</h2>\(form.row("entry", entry, hint: entryHint))\
             \(form.row("since", since, hint: sinceHint, isOptional: true, more: " inputmode=\"numeric\""))</section>\
             <div class="bar"><button class="button first">\(visit(make))</button></div></div>
             """
-        let table = LookText.table(
+        let table = AuditedReadText.table(
             visit(title), [time, size, signed, refused, nil], heads.map { row($0, visit) }, visit)
         let none: HTML = "<p>\(visit(noHead))</p>"
         return """
-            \(LookText.head(visit(title), "\(visit(meaning))"))<div class="wide stack">\(form.summary)\
+            \(AuditedReadText.head(visit(title), "\(visit(meaning))"))<div class="wide stack">\(form.summary)\
             \(visit.form(to: "journal/proofs", content))<div class="panel">\(heads.isEmpty ? none : table)</div></div>
             """
     }
@@ -57,7 +57,7 @@ struct ProofsPage: Page {
         }
         let address = visit.link("journal/proofs") + "?head=\(head.size)"
         return """
-            <tr><th scope="row">\(LookWords(visit).moment(head.at))</th>\
+            <tr><th scope="row">\(AuditedReadWords(visit).moment(head.at))</th>\
             <td>\(visit.number(Int(clamping: head.size)))</td><td>\(territories(agreeing: true))</td>\
             <td>\(territories(agreeing: false))</td><td><a href="\(address)">\(visit(save))</a></td></tr>
             """

@@ -55,7 +55,7 @@ struct RecordComparison {
     }
 
     private func table(_ rows: [SideBySide.Row]) -> HTML {
-        let words = LookWords(visit)
+        let words = AuditedReadWords(visit)
         let numbers = records.map { $0.number ?? $0.provisional }
         let cards: [HTML] = zip(numbers, records).map { "\(words.record($0))<br>\(words.kind($1.kind))" }
         let heads = records.indices.map { visit(Self.record) + " \($0 + 1)" }

@@ -75,7 +75,7 @@ package struct RegisterWorkbook {
         let states = catalogue.allAccountTypes.filter { $0.code == entry.type }.flatMap(\.states)
         let state = [entry.formerState, entry.state].compactMap(\.self).map { code in
             code == AccountType.cancelledState
-                ? LookWords.cancelled[language] : states.last { $0.code == code }?.labels[language] ?? code
+                ? AuditedReadWords.cancelled[language] : states.last { $0.code == code }?.labels[language] ?? code
         }
         let facts = entry.search.map(WantedWords(catalogue, language, on: today).facts) ?? []
         var remarks = WantedWords(catalogue, language, on: today).remarks(entry.remarks, entry.grounds)

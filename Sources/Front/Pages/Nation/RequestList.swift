@@ -38,7 +38,7 @@ struct RequestList {
             let state: HTML = "\(ApprovalWords.state(of: one, visit))"
             return """
                 <tr><th scope="row"><a href="\(ApprovalsPage.address(one.number, visit))">\(name)</a></th>\
-                <td>\(LookWords(visit).officer(one.officer))</td>\
+                <td>\(AuditedReadWords(visit).officer(one.officer))</td>\
                 <td>\(one.waits(for: visit) ? "<b>\(state)</b>" : state)</td></tr>
                 """
         }

@@ -28,7 +28,7 @@ struct RequestResult {
             return "<p><a href=\"\(visit.link("personal/\(matter)"))\">\(name)</a></p>"
         }
         if case .string(let number)? = kept.answer["number"] {
-            return "<p>\(visit(RecordComparison.record)) \(LookWords(visit).record(number))</p>"
+            return "<p>\(visit(RecordComparison.record)) \(AuditedReadWords(visit).record(number))</p>"
         }
         guard let decision = try? DecisionAnswer(json: kept.answer), !decision.joinedBy.isEmpty else { return .empty }
         return "<p class=\"remark warn\">\(visit(SubjectDecision.stillJoined))</p>"

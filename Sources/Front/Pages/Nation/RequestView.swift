@@ -231,7 +231,7 @@ struct RequestView {
                 <td>\(values[0])</td><td>\(values[1])</td></tr>
                 """
         }
-        let table = LookText.table(visit(Self.place), [Self.place, Self.before, Self.after], rows, visit)
+        let table = AuditedReadText.table(visit(Self.place), [Self.place, Self.before, Self.after], rows, visit)
         let cut = request["changes_left_out"] == nil ? .empty : warning(Self.cut)
         return panel(except: ["files", "changes"], rows.isEmpty ? warning(Self.same) : cut + table)
     }

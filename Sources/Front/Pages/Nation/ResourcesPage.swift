@@ -8,7 +8,7 @@ struct ResourcesPage: Page {
     let menu: MenuEntry? = MenuEntry(Self.name, place: 336)
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
-        .page(title: visit(Self.name), try await page(LookForm(visit: visit)))
+        .page(title: visit(Self.name), try await page(AuditedReadForm(visit: visit)))
     }
 
     func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
@@ -26,12 +26,12 @@ struct ResourcesPage: Page {
             return .redirect(visit.link(path))
         } catch {
             if error.approval != nil { return .redirect(visit.link("approvals")) }
-            let form = LookForm(visit: visit, problems: [LookProblem(error, visit)])
+            let form = AuditedReadForm(visit: visit, problems: [AuditedReadProblem(error, visit)])
             return .page(title: visit(Self.name), try await page(form), status: error.status)
         }
     }
 
-    private func page(_ form: LookForm) async throws(ProblemAnswer) -> HTML {
+    private func page(_ form: AuditedReadForm) async throws(ProblemAnswer) -> HTML {
         let visit = form.visit
         let answer: ResourcesAnswer = try await visit.node.ask(.listResources)
         let controls: HTML = """
@@ -43,7 +43,7 @@ struct ResourcesPage: Page {
             <button class="button" name="verb" value="disconnect">\(visit(Self.disconnect))</button></div></div>
             """
         return """
-            \(LookText.head(visit(Self.name), "\(visit(Self.meaning))"))<div class="wide">\(form.summary)\
+            \(AuditedReadText.head(visit(Self.name), "\(visit(Self.meaning))"))<div class="wide">\(form.summary)\
             <div class="panel">\(Self.table(answer.resources, visit))\
             <details><summary>\(visit(Self.clientCA))</summary>\
             <pre tabindex="0">\(answer.clientAuthority)</pre></details></div>\
@@ -56,11 +56,11 @@ struct ResourcesPage: Page {
         let rows: [HTML] = resources.map { one in
             """
             <tr><th scope="row">\(one.resource)<br><span class="hint">\(one.name)</span></th>\
-            <td>\(LookWords(visit).record(one.record))</td><td>\(visit(Labels.word(for: one.isInForce)))</td>\
+            <td>\(AuditedReadWords(visit).record(one.record))</td><td>\(visit(Labels.word(for: one.isInForce)))</td>\
             <td>\(one.url)</td></tr>
             """
         }
-        return LookText.table(visit(name), [CommonWords.code, card, inForce, url], rows, visit)
+        return AuditedReadText.table(visit(name), [CommonWords.code, card, inForce, url], rows, visit)
     }
 
     private static let name = Labels(en: "Resources", kk: "Ресурстар", ru: "Ресурсы")

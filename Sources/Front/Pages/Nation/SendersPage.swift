@@ -8,7 +8,7 @@ struct SendersPage: Page {
     let menu: MenuEntry? = MenuEntry(Self.name, place: 335)
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
-        .page(title: visit(Self.name), try await page(LookForm(visit: visit)))
+        .page(title: visit(Self.name), try await page(AuditedReadForm(visit: visit)))
     }
 
     func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
@@ -23,7 +23,7 @@ struct SendersPage: Page {
             }
             return .redirect(visit.link(path))
         } catch {
-            let form = LookForm(visit: visit, problems: [LookProblem(error, visit)])
+            let form = AuditedReadForm(visit: visit, problems: [AuditedReadProblem(error, visit)])
             return .page(title: visit(Self.name), try await page(form), status: error.status)
         }
     }
@@ -40,15 +40,15 @@ struct SendersPage: Page {
             owes: owes == [Self.nothing] ? [] : owes, territory: text("territory"), act: act)
     }
 
-    private func page(_ form: LookForm) async throws(ProblemAnswer) -> HTML {
+    private func page(_ form: AuditedReadForm) async throws(ProblemAnswer) -> HTML {
         let visit = form.visit
         let senders: [SenderAnswer] = try await visit.node.list(.listSenders)
         let rows = senders.map { Self.row($0, visit) }
         let heads = [CommonWords.sender, Self.certificates, Self.owed, PersonalWords.act]
-        let table = LookText.table(visit(Self.name), heads, rows, visit)
+        let table = AuditedReadText.table(visit(Self.name), heads, rows, visit)
         let none: HTML = "<p>\(visit(Self.none))</p>"
         return """
-            \(LookText.head(visit(Self.name), "\(visit(Self.meaning))"))<div class="wide">\(form.summary)\
+            \(AuditedReadText.head(visit(Self.name), "\(visit(Self.meaning))"))<div class="wide">\(form.summary)\
             <div class="panel">\(rows.isEmpty ? none : table)</div>\
             \(controls(form), if: visit.may(.registerSender))</div>
             """
@@ -71,7 +71,7 @@ struct SendersPage: Page {
             """
     }
 
-    private func controls(_ form: LookForm) -> HTML {
+    private func controls(_ form: AuditedReadForm) -> HTML {
         let visit = form.visit
         let accepted: HTML = " accept=\".pem,.crt,.cer\""
         let file = form.file("certificate", Self.certificate, isOptional: false, more: accepted)

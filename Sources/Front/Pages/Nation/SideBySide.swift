@@ -20,7 +20,7 @@ struct SideBySide {
             return "<tr\(" class=\"lit\"", if: row.mark != nil)>\(name)\(cells)</tr>"
         }
         let columns = [Self.fact] + heads.map { Labels(en: $0, kk: $0, ru: $0) }
-        return LookText.table(visit(Self.name), columns, lines, visit)
+        return AuditedReadText.table(visit(Self.name), columns, lines, visit)
     }
 
     static let differs = Labels(en: "differs", kk: "әртүрлі", ru: "различается")

@@ -26,7 +26,7 @@ struct SubjectComparison {
     }
 
     func html(_ visit: Visit) -> HTML {
-        let (sides, words) = (sides, LookWords(visit))
+        let (sides, words) = (sides, AuditedReadWords(visit))
         func facts(_ name: Labels, _ values: (ConflictAnswer.Card) -> [String?]) -> SideBySide.Row {
             let texts = sides.map { Set($0.cards.flatMap(values).compactMap(\.self).filter { !$0.isEmpty }).sorted() }
             // A fact that one person's cards do not state is no difference.
@@ -58,7 +58,7 @@ struct SubjectComparison {
     }
 
     /// Returns the open account entries of a person, searches first.
-    static func entries(of side: ConflictAnswer.Side, _ words: LookWords) -> HTML {
+    static func entries(of side: ConflictAnswer.Side, _ words: AuditedReadWords) -> HTML {
         let lines: [HTML] = side.accounts.sorted { $0.isOpenSearch && !$1.isOpenSearch }.map { entry in
             let text: HTML = "\(words.entry(entry.state, of: entry.type))"
             let state: HTML = entry.isOpenSearch ? "<b class=\"wanted\">\(text)</b>" : text
@@ -67,7 +67,7 @@ struct SubjectComparison {
         return "\(lines)"
     }
 
-    private static func cards(of side: ConflictAnswer.Side, _ words: LookWords) -> HTML {
+    private static func cards(of side: ConflictAnswer.Side, _ words: AuditedReadWords) -> HTML {
         guard side.blocks.isEmpty else { return "\(words.blocked(by: side.blocks))" }
         let lines: [HTML] = side.cards.map { card in
             let origin = ClerkWords(words.visit).sender(card.sender) + ", " + words.territory(card.territory)

@@ -5,15 +5,15 @@ import Law
 struct SubjectView {
     let subject: SubjectAnswer
     let kept: KeptAnswers.Kept
-    let form: LookForm
-    let words: LookWords
+    let form: AuditedReadForm
+    let words: AuditedReadWords
     var visit: Visit { form.visit }
 
-    init(_ subject: SubjectAnswer, _ kept: KeptAnswers.Kept, _ form: LookForm) {
+    init(_ subject: SubjectAnswer, _ kept: KeptAnswers.Kept, _ form: AuditedReadForm) {
         self.subject = subject
         self.kept = kept
         self.form = form
-        words = LookWords(form.visit)
+        words = AuditedReadWords(form.visit)
     }
 
     var html: HTML {
@@ -93,7 +93,7 @@ struct SubjectView {
     private var whoLooked: HTML {
         guard visit.may(.searchJournal), let number = subject.iin ?? subject.bin else { return "" }
         let content: HTML = """
-            \(LookForm.hidden("iin", number))\(LookForm.sameReasons(kept))\
+            \(AuditedReadForm.hidden("iin", number))\(AuditedReadForm.sameReasons(kept))\
             <button class="button">\(visit(Self.looked))</button>
             """
         return visit.form(to: "journal", content)
@@ -133,7 +133,7 @@ struct SubjectView {
         guard visit.may(.showAccount) else { return "" }
         let hidden: HTML = "<span class=\"hidden\"> \(account.number)</span>"
         let button: HTML = "<button class=\"button small\">\(visit(Self.open))\(hidden)</button>"
-        return visit.form(to: "accounts/" + account.number, LookForm.sameReasons(kept) + button)
+        return visit.form(to: "accounts/" + account.number, AuditedReadForm.sameReasons(kept) + button)
     }
 
     /// Newest records first. Their numbers begin with the year.
@@ -151,7 +151,7 @@ struct SubjectView {
     private func table(_ title: Labels, _ heads: [Labels?], _ rows: [HTML]) -> HTML {
         """
         <section class="panel"><h2>\(visit(title)) <span class="count">\(rows.count)</span></h2>\
-        \(LookText.table(visit(title), heads, rows, visit))</section>
+        \(AuditedReadText.table(visit(title), heads, rows, visit))</section>
         """
     }
 

@@ -82,7 +82,7 @@ extension ApprovalAnswer {
         do throws(ProblemAnswer) {
             answer.description = TextBlocks(try await RequestView(approval: self, visit: visit).html()).blocks
         } catch {
-            let problem = LookProblem(error, visit)
+            let problem = AuditedReadProblem(error, visit)
             let details: [HTML] = problem.details.map { " \(visit.language.sentence($0))" }
             answer.descriptionProblem = TextBlocks("\(problem.text)\(details)").blocks.map(\.text).joined(
                 separator: " ")

@@ -2,7 +2,7 @@ import Contract
 import Law
 
 /// Letter about the last step of a proceeding, in one of three languages, for print.
-struct LetterPage: LookPage {
+struct LetterPage: AuditedReadPage {
     let path = "proceedings/{number}/letter"
     let look = Contract.Operation.showLetter
 
@@ -12,21 +12,22 @@ struct LetterPage: LookPage {
 
     func intro(_ visit: Visit) -> HTML { PaperText.intro(visit) }
 
-    func fields(_ form: LookForm) -> HTML { PaperText.languages(form) }
+    func fields(_ form: AuditedReadForm) -> HTML { PaperText.languages(form) }
 
     func ask(_ visit: Visit) async throws(ProblemAnswer) -> JSONValue {
-        let query = LookQuery.of(visit, ["language": PaperText.language(visit.field("language"), visit).rawValue])
+        let query = AuditedReadQuery.of(
+            visit, ["language": PaperText.language(visit.field("language"), visit).rawValue])
         return try await visit.node.ask(look, names: ["number": visit.name("number")], query: query, body: nil)
     }
 
-    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: AuditedReadForm) throws(ContractError) -> HTML {
         let letter = try LetterAnswer(json: kept.answer)
         return "\(PaperText.sheet(letter.text, kept, form.visit))\(PaperText.others(kept, form.visit))"
     }
 }
 
 /// Answer that leaves through the release gate: figures or personal data for the body that asked.
-struct ReleasePage: LookPage {
+struct ReleasePage: AuditedReadPage {
     let path = "proceedings/{number}/answer"
     let look = Contract.Operation.answerProceeding
     let button = Labels(en: "Release the answer", kk: "Жауапты беру", ru: "Выдать ответ")
@@ -37,16 +38,16 @@ struct ReleasePage: LookPage {
 
     func intro(_ visit: Visit) -> HTML { "\(PaperText.intro(visit)) \(visit(Self.meaning))" }
 
-    func fields(_ form: LookForm) -> HTML {
+    func fields(_ form: AuditedReadForm) -> HTML {
         // Every answer to an outsider has a basis, also where the role alone would not need one.
-        let basis = form.row("basis", LookForm.basis, width: "w-n")
-        let isMissing = !LookForm.needs(look, form.visit).basis
+        let basis = form.row("basis", AuditedReadForm.basis, width: "w-n")
+        let isMissing = !AuditedReadForm.needs(look, form.visit).basis
         return "\(PaperText.languages(form))\(basis, if: isMissing)"
     }
 
-    func problems(_ visit: Visit) -> [LookProblem] {
-        let isMissing = !LookForm.needs(look, visit).basis && visit.field("basis").isEmpty
-        return isMissing ? [LookProblem("basis", visit(LookForm.noBasis))] : []
+    func problems(_ visit: Visit) -> [AuditedReadProblem] {
+        let isMissing = !AuditedReadForm.needs(look, visit).basis && visit.field("basis").isEmpty
+        return isMissing ? [AuditedReadProblem("basis", visit(AuditedReadForm.noBasis))] : []
     }
 
     func ask(_ visit: Visit) async throws(ProblemAnswer) -> JSONValue {
@@ -57,7 +58,7 @@ struct ReleasePage: LookPage {
             look, names: ["number": visit.name("number")], query: [:], body: request.json)
     }
 
-    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: AuditedReadForm) throws(ContractError) -> HTML {
         let released = try ReleaseAnswer(json: kept.answer)
         let visit = form.visit
         let position = "\(visit(Self.position)) \(visit.number(Int(clamping: released.position)))."
@@ -86,7 +87,7 @@ enum PaperText {
     }
 
     /// Returns a choice of the paper's language. The language of the page is first.
-    static func languages(_ form: LookForm) -> HTML {
+    static func languages(_ form: AuditedReadForm) -> HTML {
         let own = form.visit.language
         let order = [own] + Language.allCases.filter { $0 != own }
         return form.choice("language", language, order.map { ($0.rawValue, name(of: $0)) })
@@ -110,8 +111,9 @@ enum PaperText {
         let shown = language(kept.field("language"), visit)
         let buttons = Language.allCases.filter { $0 != shown }.map { language -> HTML in
             let button: HTML = "<button class=\"button\" lang=\"\(language.rawValue)\">\(name(of: language))</button>"
-            let content = LookForm.hidden("language", language.rawValue) + LookForm.sameReasons(kept) + button
-            return visit.form(to: LookText.path(visit), content)
+            let content =
+                AuditedReadForm.hidden("language", language.rawValue) + AuditedReadForm.sameReasons(kept) + button
+            return visit.form(to: AuditedReadText.path(visit), content)
         }
         return "<div class=\"acts\">\(buttons)</div>"
     }

@@ -22,7 +22,7 @@ struct OpeningCard {
         self.visit = visit
         let numbers = [found.line.provisional, found.line.number, visit.matter].compactMap(\.self)
         let given = ReadingReasons.shared.reasons(of: numbers + found.steps.map(\.number), visit)
-        reasons = given ?? (LookForm.needs(.showRecord, visit).basis ? nil : ["purpose": visit(Self.purpose)])
+        reasons = given ?? (AuditedReadForm.needs(.showRecord, visit).basis ? nil : ["purpose": visit(Self.purpose)])
         guard visit.may(.showRecord) else {
             content = .facts(found.facts, kind: found.line.kind)
             return
@@ -70,7 +70,8 @@ struct OpeningCard {
     var html: HTML {
         let title: HTML = "<h2>\(visit(Self.title))</h2>"
         let form = ReasonsForm(visit: visit)
-        let given: HTML = LookForm.needs(.showRecord, visit).basis ? form.folded(Self.title, given: reasons) : .empty
+        let given: HTML =
+            AuditedReadForm.needs(.showRecord, visit).basis ? form.folded(Self.title, given: reasons) : .empty
         switch content {
         case .values(let record): return sheet(record.fields, kind: record.kind, references: record.references) + given
         case .question: return "<div class=\"after-table\" id=\"\(Self.id)\">\(form.sheet(under: title))</div>"

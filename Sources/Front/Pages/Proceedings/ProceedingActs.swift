@@ -18,7 +18,7 @@ struct ProceedingActs {
         if foreseen.hasAnswer, !found.line.isForked, visit.may(.answerProceeding) {
             buttons.append(look(ProceedingWords.path(number, "answer"), ReleasePage.title, sending: nil))
         }
-        let iin = card.iin.map { LookForm.hidden("iin", $0) }
+        let iin = card.iin.map { AuditedReadForm.hidden("iin", $0) }
         if needs(.shown), visit.may(.disclosePerson) {
             buttons.append(look(DisclosurePage().path, Self.sheet, sending: iin.map { $0 + languages }))
         }
@@ -46,7 +46,9 @@ struct ProceedingActs {
         guard let fields, let reasons = card.reasons else {
             return "<a class=\"button\" href=\"\(visit.link(ClerkWords.path(path, matter)))\">\(visit(label))</a>"
         }
-        let hidden = (reasons.sorted { $0.key < $1.key } + matter.map(\.self)).map { LookForm.hidden($0.key, $0.value) }
+        let hidden = (reasons.sorted { $0.key < $1.key } + matter.map(\.self)).map {
+            AuditedReadForm.hidden($0.key, $0.value)
+        }
         let button: HTML = "<button class=\"button\">\(visit(label))</button>"
         return visit.form(to: path, "<div class=\"find\">\(hidden)\(button)\(fields)</div>")
     }

@@ -19,7 +19,7 @@ struct ProceedingList: Page {
         let list = page.proceedings.isEmpty ? none : Self.table(page.proceedings, cards, visit)
         let next = page.next.map { Self.next($0, visit) } ?? .empty
         let panel: HTML = "<div class=\"panel\">\(list)\(next)\(Self.decided(visit))</div>"
-        let head = LookText.head(title, "\(visit(Self.meaning))")
+        let head = AuditedReadText.head(title, "\(visit(Self.meaning))")
         return .page(title: title, "\(head)<div class=\"wide\">\(filter(visit))\(cards.note)\(panel)</div>")
     }
 
@@ -35,7 +35,7 @@ struct ProceedingList: Page {
         let isLate = visit.query["late"] == "true"
         let box: HTML = "<input type=\"checkbox\" name=\"late\" value=\"true\"\(" checked", if: isLate)>"
         let late: HTML = "<label class=\"pick\">\(box)<span>\(visit(Self.onlyLate))</span></label>"
-        let button: HTML = "<button class=\"button\">\(visit(LookText.show))</button>"
+        let button: HTML = "<button class=\"button\">\(visit(AuditedReadText.show))</button>"
         return "<form class=\"ask-line\" action=\"\(visit.link(path))\">\(kind)\(late)\(button)</form>"
     }
 
@@ -65,7 +65,7 @@ struct ProceedingList: Page {
             ProceedingWords.number, ProceedingWords.until, ProceedingWords.proceeding, ListedCards.column,
             ProceedingWords.state,
         ]
-        return LookText.table(visit(title), heads, rows, visit)
+        return AuditedReadText.table(visit(title), heads, rows, visit)
     }
 
     /// Returns a link to the opening cards of the chosen kind. They lead to the proceedings that this list lacks.

@@ -62,12 +62,12 @@ struct ProceedingView {
         let until: HTML = found.isClosed ? "–" : words.lastDay(line)
         let lines: [(Labels, HTML)] = [
             (ProceedingWords.state, "<b>\(line.stateName.capitalizedFirst)</b>"), (ProceedingWords.until, until),
-            (Self.opening, LookWords(visit).record(line.provisional)),
+            (Self.opening, AuditedReadWords(visit).record(line.provisional)),
             (Self.law, "\(LawPlaces.text(found.law, in: visit.language))"),
         ]
         let days: [(Labels, HTML)] = found.validityLines.map { ($0.label, "\($0.text)") }
         let cards: [(Labels, HTML)] = found.requestedBy.map {
-            (ProceedingAnswer.requestedByLabel, LookWords(visit).record($0))
+            (ProceedingAnswer.requestedByLabel, AuditedReadWords(visit).record($0))
         }
         let list = (lines + days + cards).map { label, text -> HTML in "<dt>\(visit(label))</dt><dd>\(text)</dd>" }
         let acts = ProceedingActs(visit: visit, found: found, card: card).html
@@ -93,11 +93,12 @@ struct ProceedingView {
                     "<span class=\"remark warn block\">\(visit($0))</span>"
                 } ?? .empty
             let state: HTML = "<td>\(step.stateName.capitalizedFirst)\(note)</td>"
-            let day = LookWords(visit).day(step.day)
-            return "<tr><th scope=\"row\">\(day)</th>\(state)<td>\(LookWords(visit).record(step.number))</td></tr>"
+            let day = AuditedReadWords(visit).day(step.day)
+            return
+                "<tr><th scope=\"row\">\(day)</th>\(state)<td>\(AuditedReadWords(visit).record(step.number))</td></tr>"
         }
         let heads = [Self.day, ProceedingWords.state, ProceedingWords.number]
-        let table = LookText.table(visit(Self.history), heads, rows, visit)
+        let table = AuditedReadText.table(visit(Self.history), heads, rows, visit)
         return "<section class=\"panel\"><h2>\(visit(Self.history))</h2>\(table)</section>"
     }
 
@@ -110,7 +111,7 @@ struct ProceedingView {
         let lines = rivals.map { step -> HTML in
             let address = ClerkWords(visit).address(ofRecord: step.number, act: "cancel")
             let link: HTML = " <a href=\"\(address)\">\(visit(Self.cancel))</a>"
-            let name: HTML = "<b>\(step.stateName.capitalizedFirst)</b>, \(LookWords(visit).day(step.day))"
+            let name: HTML = "<b>\(step.stateName.capitalizedFirst)</b>, \(AuditedReadWords(visit).day(step.day))"
             return "<li>\(name), <span class=\"num\">\(step.number)</span>.\(link, if: mayCancel)</li>"
         }
         let ask: HTML = "<p>\(visit(Self.askSupervisor))</p>"

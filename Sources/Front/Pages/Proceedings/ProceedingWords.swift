@@ -37,7 +37,7 @@ struct ProceedingWords {
     /// Returns the last day for the next step. A day that has passed or comes soon is marked with a word.
     func lastDay(_ line: ProceedingListAnswer.Line) -> HTML {
         guard let until = line.until else { return "–" }
-        let day: HTML = "<span class=\"num\">\(LookWords(visit).day(until))</span>"
+        let day: HTML = "<span class=\"num\">\(AuditedReadWords(visit).day(until))</span>"
         switch line.term {
         case "late": return "<b>\(day)</b> <span class=\"remark bad block\">\(visit(Self.late))</span>"
         case "soon": return "\(day) <span class=\"remark warn block\">\(visit(Self.soon))</span>"

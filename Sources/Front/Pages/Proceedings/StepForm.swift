@@ -133,10 +133,10 @@ struct StepForm {
     private func hidden(_ found: ProceedingAnswer) -> HTML {
         // Enter in a field presses the first button of a form, which must not be "Add another".
         let first: HTML = "<button class=\"hidden\" name=\"do\" value=\"take\" tabindex=\"-1\" aria-hidden=\"true\">"
-        let step = LookForm.hidden(Control.step, Self.name(of: next))
-        let after = LookForm.hidden(Control.after, found.lastStep)
-        let seen = found.restsOn.map { LookForm.hidden(Control.seen, $0) } ?? .empty
-        let id = LookForm.hidden(UnsentForms.pageID, CardDraft.newDocumentID())
+        let step = AuditedReadForm.hidden(Control.step, Self.name(of: next))
+        let after = AuditedReadForm.hidden(Control.after, found.lastStep)
+        let seen = found.restsOn.map { AuditedReadForm.hidden(Control.seen, $0) } ?? .empty
+        let id = AuditedReadForm.hidden(UnsentForms.pageID, CardDraft.newDocumentID())
         return "\(first)\(act)</button>\(step)\(after)\(seen)\(id)"
     }
 

@@ -16,7 +16,7 @@ struct CloseTerritory: Page {
             if !answer.isDone { filled.form = kept.form }
             result = Self.outcome(answer, visit)
         }
-        return page(LookForm(visit: filled), above: result)
+        return page(AuditedReadForm(visit: filled), above: result)
     }
 
     func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
@@ -27,14 +27,15 @@ struct CloseTerritory: Page {
                 isDryRun: visit.field("verb") == ActRows.trial, act: try ActRows.act(visit))
             let answer: BodyAnswer = try await visit.node.ask(.changeBody, body: request)
             let key = await visit.answers.keep(answer.json, for: visit)
-            return .redirect(visit.link(LookText.path(visit)) + "?answer=" + key)
+            return .redirect(visit.link(AuditedReadText.path(visit)) + "?answer=" + key)
         } catch {
             if let waiting = ApprovalsPage.waiting(error, visit) { return waiting }
-            return page(LookForm(visit: visit, problems: [LookProblem(error, visit)]), status: error.status)
+            return page(
+                AuditedReadForm(visit: visit, problems: [AuditedReadProblem(error, visit)]), status: error.status)
         }
     }
 
-    private func page(_ form: LookForm, above: HTML = .empty, status: Int = 200) -> PageReply {
+    private func page(_ form: AuditedReadForm, above: HTML = .empty, status: Int = 200) -> PageReply {
         let visit = form.visit
         let code = visit.name("territory")
         let others = visit.catalogue.newest.regions.filter { $0.code != code }
@@ -49,8 +50,8 @@ struct CloseTerritory: Page {
         return .page(
             title: title,
             """
-            \(LookText.head(title, "\(visit(Self.meaning))"))<div class="wide stack">\(above)\(form.summary)\
-            \(visit.form(to: LookText.path(visit), content))</div>
+            \(AuditedReadText.head(title, "\(visit(Self.meaning))"))<div class="wide stack">\(above)\(form.summary)\
+            \(visit.form(to: AuditedReadText.path(visit), content))</div>
             """, status: status)
     }
 
@@ -59,7 +60,7 @@ struct CloseTerritory: Page {
             let unsent = node.backlog.map { visit.number(Int(clamping: $0)) } ?? visit(unknown)
             return "<tr><th scope=\"row\">\(node.name)</th><td>\(unsent)</td></tr>"
         }
-        let table = LookText.table(visit(title), [closedNode, lost], rows, visit)
+        let table = AuditedReadText.table(visit(title), [closedNode, lost], rows, visit)
         return """
             <section class="panel" role="status"><h2>\(visit(answer.isDone ? done : ActRows.tried))</h2>\
             \(table, if: !rows.isEmpty)\

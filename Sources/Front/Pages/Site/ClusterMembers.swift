@@ -19,7 +19,7 @@ struct ClusterMembers: Page {
         }
         let warnings = (check.critical + check.otherWarnings).map { ClusterWords.warning($0, visit) }
         let columns = [CommonWords.node, Self.address, CommonWords.state, Self.behind, Self.restart]
-        let table = LookText.table(visit(Self.title), columns, rows, visit)
+        let table = AuditedReadText.table(visit(Self.title), columns, rows, visit)
         let content: HTML = """
             <div class="head wide"><p class="over"><a href="\(visit.link("cluster"))">\(visit(Cluster.title))</a></p>
             <h1>\(visit(Self.title))</h1></div><div class="wide"><section class="panel">

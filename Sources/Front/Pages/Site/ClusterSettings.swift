@@ -7,7 +7,7 @@ struct ClusterSettings: Page {
     let operations = [Contract.Operation.showConfig]
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
-        .page(title: visit(Self.title), try await page(LookForm(visit: visit)))
+        .page(title: visit(Self.title), try await page(AuditedReadForm(visit: visit)))
     }
 
     func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
@@ -22,7 +22,7 @@ struct ClusterSettings: Page {
             return .redirect(visit.link(path))
         } catch {
             if let waiting = ApprovalsPage.waiting(error, visit) { return waiting }
-            let form = LookForm(visit: visit, problems: [LookProblem(error, visit)])
+            let form = AuditedReadForm(visit: visit, problems: [AuditedReadProblem(error, visit)])
             return .page(title: visit(Self.title), try await page(form), status: error.status)
         }
     }
@@ -32,7 +32,7 @@ struct ClusterSettings: Page {
         visit.field(name).isEmpty ? nil : visit.field(name) == "true"
     }
 
-    private func page(_ form: LookForm) async throws(ProblemAnswer) -> HTML {
+    private func page(_ form: AuditedReadForm) async throws(ProblemAnswer) -> HTML {
         let visit = form.visit
         let config: ConfigAnswer = try await visit.node.ask(.showConfig)
         let choices = [
@@ -46,7 +46,7 @@ struct ClusterSettings: Page {
             <div class="bar"><button class="button first">\(visit(Self.change))</button></div></div>
             """
         return """
-            \(LookText.head(visit(Self.title), "\(visit(Self.meaning))"))<div class="wide stack">\(form.summary)\
+            \(AuditedReadText.head(visit(Self.title), "\(visit(Self.meaning))"))<div class="wide stack">\(form.summary)\
             <div class="panel">\(Self.list(config, visit))</div>\
             \(visit.form(to: path, content), if: visit.may(.changeConfig))</div>
             """

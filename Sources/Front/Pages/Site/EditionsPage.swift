@@ -8,7 +8,7 @@ struct EditionsPage: Page {
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         guard let day = visit.query["at"] else {
-            return .page(title: visit(Self.title), try await page(LookForm(visit: visit)))
+            return .page(title: visit(Self.title), try await page(AuditedReadForm(visit: visit)))
         }
         let edition: EditionFilesAnswer = try await visit.node.ask(.showEdition, query: ["at": day])
         guard let name = visit.query["file"] else {
@@ -25,13 +25,15 @@ struct EditionsPage: Page {
             return .redirect(visit.link(path))
         } catch {
             if let waiting = ApprovalsPage.waiting(error, visit) { return waiting }
-            let form = LookForm(visit: visit, problems: [LookProblem(error, visit)])
+            let form = AuditedReadForm(visit: visit, problems: [AuditedReadProblem(error, visit)])
             return .page(title: visit(Self.title), try await page(form), status: error.status)
         }
     }
 
     private static func request(_ visit: Visit) async throws(ProblemAnswer) -> EditionEnactRequest {
-        guard let from = Day(written: visit.field("from")) else { throw ActRows.missing("from", LookWords.wrongDay) }
+        guard let from = Day(written: visit.field("from")) else {
+            throw ActRows.missing("from", AuditedReadWords.wrongDay)
+        }
         let act = try ActRows.act(visit)
         let changed = try submitted(visit)
         let before: EditionFilesAnswer = try await visit.node.ask(.showEdition, query: ["at": from.text])
@@ -59,7 +61,7 @@ struct EditionsPage: Page {
 
     // MARK: Parts of the page
 
-    private func page(_ form: LookForm) async throws(ProblemAnswer) -> HTML {
+    private func page(_ form: AuditedReadForm) async throws(ProblemAnswer) -> HTML {
         let visit = form.visit
         let editions: [EditionAnswer] = try await visit.node.list(.listEditions)
         let rows: [HTML] = editions.map { one in
@@ -77,9 +79,9 @@ struct EditionsPage: Page {
             \(ActRows.html(form))</section>\
             <div class="bar"><button class="button first">\(visit(Self.enact))</button></div></div>
             """
-        let table = LookText.table(visit(Self.title), [Self.from, Self.enactedBy, nil], rows, visit)
+        let table = AuditedReadText.table(visit(Self.title), [Self.from, Self.enactedBy, nil], rows, visit)
         return """
-            \(LookText.head(visit(Self.title), "\(visit(Self.meaning))"))<div class="wide stack">\(form.summary)\
+            \(AuditedReadText.head(visit(Self.title), "\(visit(Self.meaning))"))<div class="wide stack">\(form.summary)\
             <div class="panel">\(table)</div>\
             \(visit.form(to: path, sendsFiles: true, content), if: visit.may(.enactEdition))</div>
             """
@@ -92,7 +94,8 @@ struct EditionsPage: Page {
             return "<li><a href=\"\(visit.link(path))\">\(file.name)</a> \(name)</li>"
         }
         return """
-            \(LookText.head(visit(title) + ": " + visit.day(edition.from), ""))<div class="wide"><div class="panel">\
+            \(AuditedReadText.head(visit(title) + ": " + visit.day(edition.from), ""))\
+            <div class="wide"><div class="panel">\
             <ul class="plain">\(links)</ul></div></div>
             """
     }

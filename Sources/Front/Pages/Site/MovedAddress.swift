@@ -27,7 +27,7 @@ struct MovedAddress: Page {
     /// Refuses a form from a tab that was open during the upgrade. A redirect would look as if it had been carried out.
     func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         let link: HTML = "<a href=\"\(address(visit))\">\(visit(Self.next))</a>"
-        return .page(title: visit(Self.title), LookText.head(visit(Self.title), link), status: 410)
+        return .page(title: visit(Self.title), AuditedReadText.head(visit(Self.title), link), status: 410)
     }
 
     private func address(_ visit: Visit) -> String {

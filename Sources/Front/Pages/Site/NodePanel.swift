@@ -17,7 +17,7 @@ struct NodePanel {
         ]
         if let copies = node.copies { rows.append((Self.copies, "\(copies)")) }
         if let backup = node.backup {
-            rows.append((Self.backup, LookWords(visit).moment(backup.madeAt)))
+            rows.append((Self.backup, AuditedReadWords(visit).moment(backup.madeAt)))
         }
         let shown: [HTML] = rows.map { name, text in "<dt>\(visit(name))</dt><dd>\(text)</dd>" }
         let warnings = ([node.reason] + node.warnings).filter { !$0.isEmpty }.map { ClusterWords.warning($0, visit) }

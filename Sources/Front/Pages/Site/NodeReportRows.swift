@@ -41,21 +41,21 @@ struct NodeReportRows {
     var all: [Row] {
         var rows = main + [row(Self.rehearsal, report.rehearsal, isDue: false)]
         if let copies = report.copies {
-            let since = report.oneCopySince.map { " (\(LookWords(visit).moment($0)))" } ?? ""
+            let since = report.oneCopySince.map { " (\(AuditedReadWords(visit).moment($0)))" } ?? ""
             rows.append(Row(name: NodePanel.copies, text: "\(copies)" + since, isUrgent: copies < 2))
         }
         if let error = report.lastError {
-            let text = LookWords(visit).moment(error.at) + ": " + error.text
+            let text = AuditedReadWords(visit).moment(error.at) + ": " + error.text
             rows.append(Row(name: Self.error, text: text))
         }
-        return rows + [Row(name: Self.reported, text: LookWords(visit).moment(report.at))]
+        return rows + [Row(name: Self.reported, text: AuditedReadWords(visit).moment(report.at))]
     }
 
     /// - Parameter isDue: true if the task must succeed every week.
     private func row(_ name: Labels, _ outcome: NodeReportAnswer.Outcome?, isDue: Bool) -> Row {
         guard let outcome else { return Row(name: name, text: "–") }
         let none = outcome.hasFailedSince ? "–" : visit(Self.never)
-        let last = outcome.succeededAt.map { LookWords(visit).moment($0) } ?? none
+        let last = outcome.succeededAt.map { AuditedReadWords(visit).moment($0) } ?? none
         let age = Int64(clamping: visit.now) - (NodeReportAnswer.milliseconds(outcome.succeededAt) ?? 0)
         let text = outcome.hasFailedSince ? last + ", " + visit(Self.failed) : last
         return Row(name: name, text: text, isUrgent: outcome.hasFailedSince || isDue && age > Self.oldBackup)

@@ -5,7 +5,7 @@ import Law
 enum OwnPassword {
     private static let (password, code) = ("password", "code")
 
-    static func rows(_ form: LookForm, hint: Labels? = nil) -> HTML {
+    static func rows(_ form: AuditedReadForm, hint: Labels? = nil) -> HTML {
         """
         \(form.row(password, present, hint: hint, more: " type=\"password\""))\
         \(form.row(code, nextCode, hint: codeHint, isOptional: true, more: " inputmode=\"numeric\""))

@@ -7,7 +7,7 @@ struct PasswordPage: Page {
     let operations = [Contract.Operation.resetOwnPassword]
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
-        .page(title: visit(Self.title), page(LookForm(visit: visit)))
+        .page(title: visit(Self.title), page(AuditedReadForm(visit: visit)))
     }
 
     /// The old password and the sessions of the officer end. So the answer is on this page and not behind a redirect.
@@ -17,26 +17,27 @@ struct PasswordPage: Page {
                 .resetOwnPassword, body: OwnPassword.given(visit))
             return .page(title: visit(Self.title), issued(answer.password ?? "", visit))
         } catch {
-            let form = LookForm(visit: OwnPassword.removed(from: visit), problems: [LookProblem(error, visit)])
+            let form = AuditedReadForm(
+                visit: OwnPassword.removed(from: visit), problems: [AuditedReadProblem(error, visit)])
             return .page(title: visit(Self.title), page(form), status: error.status)
         }
     }
 
-    private func page(_ form: LookForm) -> HTML {
+    private func page(_ form: AuditedReadForm) -> HTML {
         let visit = form.visit
         let content: HTML = """
             <div class="sheet"><section>\(OwnPassword.rows(form))</section>\
             <div class="bar"><button class="button first">\(visit(Self.title))</button></div></div>
             """
         return """
-            \(LookText.head(visit(Self.title), "\(visit(Self.meaning))"))<div class="wide">\(form.summary)\
+            \(AuditedReadText.head(visit(Self.title), "\(visit(Self.meaning))"))<div class="wide">\(form.summary)\
             \(visit.form(to: path, content))</div>
             """
     }
 
     private func issued(_ password: String, _ visit: Visit) -> HTML {
         """
-        \(LookText.head(visit(Self.title), ""))<div class="wide"><section class="panel" role="status">\
+        \(AuditedReadText.head(visit(Self.title), ""))<div class="wide"><section class="panel" role="status">\
         <dl class="given"><dt>\(visit.name(of: .member, "password"))</dt><dd>\(password)</dd></dl>\
         <p class="remark warn">\(visit(Self.onlyNow))</p>\
         <p><a href="\(visit.link("sign-in"))">\(visit(SignInPage.title))</a></p></section></div>

@@ -12,13 +12,13 @@ extension PageServer {
     private static let uploadBytes = 32 * 1024 * 1024
 
     /// Room for one largest file of an officer, and for four on the node. A file needs about three times its size.
-    static var uploadRoom: UploadRoom { UploadRoom(ofOfficer: uploadBytes, ofNode: 4 * uploadBytes) }
+    static var uploadRoom: UploadBudget { UploadBudget(ofOfficer: uploadBytes, ofNode: 4 * uploadBytes) }
 
     /// Room for the large forms of callers who have not signed in. The node needs about eight times their size.
-    static var lateFormRoom: UploadRoom {
+    static var lateFormRoom: UploadBudget {
         let full = NodeError(
             .busy, "Too many others wait for the same. Nothing was done.", remedy: "Try again in a moment.")
-        return UploadRoom(ofOfficer: .max, ofNode: 16 * 1024 * 1024, full: full.problem)
+        return UploadBudget(ofOfficer: .max, ofNode: 16 * 1024 * 1024, full: full.problem)
     }
 
     private static let tokenField = "form-token"

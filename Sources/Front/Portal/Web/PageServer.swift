@@ -13,7 +13,7 @@ import Synchronization
 struct PageServer: Sendable {
     let node: any NodeService
     let answering: Answering
-    let doorkeeper: Doorkeeper
+    let doorkeeper: EarlyRequestCheck
     let cookies: SessionCookie.Place
     let pages: [any Page]
     let names = OfficerNames()
@@ -26,7 +26,8 @@ struct PageServer: Sendable {
     let lateForms = Self.lateFormRoom
 
     init(
-        answering: Answering, doorkeeper: Doorkeeper, cookies: SessionCookie.Place, pages: [any Page] = Site.pages
+        answering: Answering, doorkeeper: EarlyRequestCheck, cookies: SessionCookie.Place,
+        pages: [any Page] = Site.pages
     ) {
         node = answering.node
         self.answering = answering

@@ -82,7 +82,7 @@ struct EditionLoader {
             endedKinds: Dictionary(uniqueKeysWithValues: loaded.compactMap { kind in kind.to.map { (kind.code, $0) } }),
             presentation: PresentationLoader.presentation(files[PresentationLoader.file]))
         try prove(edition)
-        try ProceedingProof(edition: edition, files: proceedingFiles).require()
+        try ProceedingValidator(edition: edition, files: proceedingFiles).require()
         try proveNation(edition)
         return edition
     }

@@ -100,7 +100,7 @@ package struct EditionSource: Sendable {
     /// Returns the edition if it loads and has no name twice.
     private func soundEdition() -> Edition? {
         try? reading { loader throws(CatalogueDefect) -> Edition? in
-            try DuplicatesProof(loader: loader).defects().isEmpty ? try loader.load() : nil
+            try DuplicatesValidator(loader: loader).defects().isEmpty ? try loader.load() : nil
         }
     }
 }

@@ -64,7 +64,7 @@ extension ProceedingLoader {
     }
 }
 
-extension ProceedingProof {
+extension ProceedingValidator {
     /// Checks that the public list can show nothing sealed, and that its account and states exist.
     func requirePublication(of proceeding: Proceeding, _ file: Cell) throws(CatalogueDefect) {
         guard let publication = proceeding.publication else { return }

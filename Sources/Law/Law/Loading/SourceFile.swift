@@ -5,7 +5,7 @@ package final class SourceFile {
     let name: String
     let bytes: UnsafeBufferPointer<UInt8>
     let tape: Tape
-    /// The record of all members that the loader reads; nil except during `UnreadProof`.
+    /// The record of all members that the loader reads; nil except during `UnreadValidator`.
     var readMembers: ReadMembers?
 
     /// - Throws: a defect with the place of the first JSON error.

@@ -1,7 +1,7 @@
 /// Test of whether the typed reasons of a look name a case or an investigation. Such looks are withheld from the person
 /// (Law 510, Art. 9(2); Law 94-V, Art. 9(1)).
 ///
-/// It judges looks from before the list of grounds (`LookGround`), which have only typed reasons. A look that is
+/// It judges looks from before the list of grounds (`AuditedReadGround`), which have only typed reasons. A look that is
 /// withheld by mistake can be shown later. A look that is shown by mistake can warn a suspect. So each word that can
 /// mean an investigation counts.
 package struct InvestigationReason: Sendable {

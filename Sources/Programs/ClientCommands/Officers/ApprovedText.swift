@@ -28,7 +28,7 @@ enum ApprovedText {
         case Operation.closeSender.id: return LoadText.text(try SenderCloseAnswer(json: answer))
         case Operation.connectResource.id: return ResourceList.text(try ResourcesAnswer(json: answer))
         case Operation.changeBody.id:
-            return BodyOptions.text(try BodyAnswer(json: answer), successor: text("successor", request))
+            return OfficeOptions.text(try BodyAnswer(json: answer), successor: text("successor", request))
         case Operation.changeMembers.id:
             let change = try MemberChangeAnswer(json: answer)
             return text("verb", request) == "go-on" ? GroupText.recoveryText(change) : GroupText.text(change)

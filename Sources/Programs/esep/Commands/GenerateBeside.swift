@@ -148,7 +148,7 @@ struct BesideFolder {
             lines.append("esep catalogue check \(edition.name) --from \(day)")
             lines.append("esep catalogue enact \(edition.name) --from \(day) --date \(day) --act 3-g \(centre)")
             // An edition that fails the check cannot be enacted, so its forms cannot run.
-            guard EditionProof(source: edition.source, base: catalogue).defects().isEmpty else { continue }
+            guard EditionValidator(source: edition.source, base: catalogue).defects().isEmpty else { continue }
             // The centre counts a card in the month in which the card arrived: the month in which these steps run.
             for form in edition.forms {
                 lines.append("esep report run \(form) --period \(today.text.prefix(7)) --data CENTRE")

@@ -241,7 +241,7 @@ struct NodeStatusCommand: NodeCommand {
         table.add("records\(scope)", DisplayText.grouped(status.records))
         table.add("entries\(scope)", DisplayText.grouped(status.entries))
         table.add("traffic", lineText(raw: status.lineBytesRaw, sent: status.lineBytesSent))
-        for fault in status.lineFaults { table.add(LineFaultText.title, LineFaultText.text(fault)) }
+        for fault in status.lineFaults { table.add(LinkFaultText.title, LinkFaultText.text(fault)) }
         if let copies = status.copies, let partner = status.partner { Self.add(partner, copies: copies, to: &table) }
         if let cap = status.cap { table.add("cap", FreshnessText.text(cap)) }
         table.add("memory", DisplayText.bytes(status.residentBytes))

@@ -49,7 +49,7 @@ struct RecoverOptions: ParsableArguments {
             secretFile: secretFile.map(absolute), isWhole: all)
     }
 
-    private func read(_ path: String) throws -> [NodeRemains] {
+    private func read(_ path: String) throws -> [StoppedNodeSummary] {
         do {
             return try JSONDecoder().decode(RecoveryAnswer.self, from: Data(contentsOf: URL(fileURLWithPath: path)))
                 .remains

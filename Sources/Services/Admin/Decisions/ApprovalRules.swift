@@ -61,7 +61,7 @@ package struct ApprovalRules {
     package func needsConsent(
         to operation: Contract.Operation, _ body: [UInt8], role: OfficerRole, of caller: Caller
     ) -> Bool {
-        guard officers.haveBeenTwo(role: role.rawValue, until: today) else { return false }
+        guard officers.hasHadTwoOfficers(role: role.rawValue, until: today) else { return false }
         guard operation == .changeOfficer, let request = try? OfficerChangeRequest(bytes: body),
             request.verb == OfficerRules.Verb.disable.rawValue, let officer = officers.officer(request.login)
         else { return true }

@@ -88,7 +88,7 @@ package struct LoadOperations {
         let (request, code): (SenderCloseRequest, String) = (try call.request(), call.name("code"))
         try decisions.check(try ActRequest(request.act))
         try decisions.requireKnownToGroup(.sixth)
-        _ = try await decisions.acts.vouched(.cards)
+        _ = try await decisions.acts.confirmedReadIndex(.cards)
         guard let sender = senders.sender(code), let until = sender.earlierUntil else {
             throw NodeError(
                 .notFound, "\(code) has no legacy register. Nothing was changed.", remedy: "See `esep sender list`.",

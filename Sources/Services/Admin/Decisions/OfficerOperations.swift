@@ -195,7 +195,7 @@ package struct OfficerOperations {
         return officers.map { one in
             let secret = key.token("password", bytes: approval.request + (request.isList ? one.officer.login : "").utf8)
             // Decisions have a plain hash of each token, so both halves must be long. Nobody types them.
-            return one.verb == .token ? secret.hex : DrawnPassword.firstHalf(from: secret.bytes)
+            return one.verb == .token ? secret.hex : GeneratedPassword.firstHalf(from: secret.bytes)
         }
     }
 

@@ -205,7 +205,7 @@ package struct OfficerRules {
         guard let text, !text.allSatisfy(\.isWhitespace) else {
             throw NodeError(.invalid, "\(field) is missing. Nothing was changed.", remedy: "Give it.", field: field)
         }
-        try JournalWords.check(text, field, field: field, most: Self.textBytes)
+        try AuditLogWords.check(text, field, field: field, most: Self.textBytes)
         return text
     }
 

@@ -18,7 +18,7 @@ package struct MemberOperations {
     let node: CentreNode
     let acts: CentreActs
     let peers: Peers
-    let copies: CopySender
+    let copies: SnapshotSender
     let overview: TerritoryOverview
     let decisions: DecisionOperations
     let secrets: OfficerSecrets
@@ -29,7 +29,7 @@ package struct MemberOperations {
     let health: @Sendable () -> MemberHealth
 
     package init(
-        store: CentreStore, node: CentreNode, acts: CentreActs, peers: Peers, copies: CopySender,
+        store: CentreStore, node: CentreNode, acts: CentreActs, peers: Peers, copies: SnapshotSender,
         overview: TerritoryOverview, decisions: DecisionOperations, secrets: OfficerSecrets,
         warnings: @escaping @Sendable () -> [String], difference: @escaping @Sendable (ReplicaID) -> String?,
         health: @escaping @Sendable () -> MemberHealth
@@ -171,7 +171,7 @@ package struct MemberOperations {
         if change.isDryRun { return outcome }
         guard !plan.steps.isEmpty else {
             // A leader that was cut off can know a group that the others have changed since.
-            _ = try await acts.vouched()
+            _ = try await acts.confirmedReadIndex()
             outcome.finish(isChanged: false)
             return outcome
         }
@@ -314,7 +314,7 @@ package struct MemberOperations {
 
     func checkCluster(node wanted: String?) async throws(NodeError) -> ClusterCheckAnswer {
         // A node that has lost the lead without noticing must not say what is safe.
-        _ = try await acts.vouched()
+        _ = try await acts.confirmedReadIndex()
         let known = try knowledge()
         var check = ClusterCheckAnswer(known, leader: replica)
         check.level = UInt64(store.levelInForce.current.number)

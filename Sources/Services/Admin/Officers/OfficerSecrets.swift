@@ -48,8 +48,8 @@ package struct OfficerSecrets: Sendable {
     func issue(
         to login: String, keeping kept: [UInt8]? = nil, after firstHalf: String? = nil
     ) async throws(NodeError) -> IssuedCredential {
-        let drawn = DrawnPassword.draw(SystemRandom.bytes)
-        let shown = firstHalf == nil ? drawn : DrawnPassword.secondHalf(of: drawn)
+        let drawn = GeneratedPassword.draw(SystemRandom.bytes)
+        let shown = firstHalf == nil ? drawn : GeneratedPassword.secondHalf(of: drawn)
         let password = (firstHalf ?? "") + shown
         let oneTimeSecret = kept ?? SystemRandom.bytes(OneTimeCode.secretLength)
         let (salt, cost) = (SystemRandom.bytes(PasswordHash.saltLength), cost)

@@ -4,10 +4,10 @@ package import NodeBase
 
 /// Journal lines about requests that signed-in officers had no right to make.
 package struct RefusedRequests {
-    let journal: any SignInJournal
+    let journal: any SignInAuditLog
     let logger: Logger
 
-    package init(journal: any SignInJournal, logger: Logger) {
+    package init(journal: any SignInAuditLog, logger: Logger) {
         self.journal = journal
         self.logger = logger
     }

@@ -30,8 +30,8 @@ extension SignIns {
         self.init(
             Parts(
                 law: law, territory: nil, secret: { name throws(StorageError) in try keyring.secret(name) },
-                passKey: shared.flatMap { Secret($0) }.map(OfficerPass.Key.init),
-                journal: CentreSignInJournal(acts: acts, peers: peers),
+                passKey: shared.flatMap { Secret($0) }.map(OfficerSessionToken.Key.init),
+                journal: CentreSignInAuditLog(acts: acts, peers: peers),
                 askCentre: nil,
                 claimCode: { code in
                     guard let standing = acts.node.published.standing, standing.role != .leader,
@@ -59,7 +59,7 @@ extension SignIns {
             Parts(
                 law: node.law, territory: node.seat.territory,
                 secret: { name throws(StorageError) in try keyring.secret(name) }, passKey: nil,
-                journal: TerritoryJournal(node: node, drafters: drafters),
+                journal: TerritoryAuditLog(node: node, drafters: drafters),
                 askCentre: { question throws(NodeError) in
                     // Nodes of earlier releases do not know the message. Below level 4, a centre can also count a
                     // question before its welcome as use of the node's next pass.

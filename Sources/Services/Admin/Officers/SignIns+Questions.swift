@@ -8,7 +8,7 @@ import Vault
 /// Questions about officers between a territory's node and the centre, and between the nodes of the centre.
 extension SignIns {
     /// Answers a question of another node. Only a territory asks for passes, and only for its own officers.
-    package func answer(_ question: OfficerQuestion, from asker: Asker) async -> [UInt8] {
+    package func answer(_ question: OfficerQuestion, from asker: ForwardingPeer) async -> [UInt8] {
         switch (question, asker) {
         case (.pass(let request, let address), .territory(let territory)):
             return await passAnswer(to: request, from: address, at: territory).bytes
@@ -76,7 +76,8 @@ extension SignIns {
             let officer = try await verified(request, from: "\(address) at \(territory)", at: territory)
             let end = (parts.moment().wallMilliseconds + OfficerSessions.total) / 1000
             await journal("officer.signed-in", "officer:\(officer.login)", "from \(address) at \(territory)")
-            return .pass(OfficerPass(login: officer.login, revision: officer.revision, endSeconds: end).word(key))
+            return .pass(
+                OfficerSessionToken(login: officer.login, revision: officer.revision, endSeconds: end).word(key))
         } catch {
             return error.code == .notSignedIn ? .refused : .unavailable
         }

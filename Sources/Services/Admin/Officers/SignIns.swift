@@ -21,8 +21,8 @@ package final class SignIns: OfficerService {
         /// Returns a secret of the node's keyring.
         var secret: @Sendable (_ name: String) throws(StorageError) -> [UInt8]?
         /// Key for passes; nil at a territory.
-        var passKey: OfficerPass.Key?
-        var journal: any SignInJournal
+        var passKey: OfficerSessionToken.Key?
+        var journal: any SignInAuditLog
         /// Asks the centre; nil at the centre.
         var askCentre: (@Sendable (OfficerQuestion) async throws(NodeError) -> [UInt8])?
         /// Asks the centre's leader to remember a one-time code. Returns false if the code was used at another node,
@@ -265,7 +265,7 @@ package final class SignIns: OfficerService {
             await refuse("officer:\(login)", "named by a node of \(territory), which is not the officer's territory")
             throw .notAccepted
         }
-        if let key = parts.passKey, let pass, let read = OfficerPass(word: pass, key), read.login == login,
+        if let key = parts.passKey, let pass, let read = OfficerSessionToken(word: pass, key), read.login == login,
             read.revision == officer.revision, read.endSeconds > parts.moment().wallMilliseconds / 1000
         {
             known.pass = pass

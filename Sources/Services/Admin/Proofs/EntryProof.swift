@@ -30,7 +30,7 @@ package struct EntryProof: Hashable, Sendable {
 
 extension EntryProof {
     /// - Parameter former: size of the earlier tree with which the proof connects.
-    init(_ proof: CentreTree.Proof, since former: UInt64?, head: TreeHead) {
+    init(_ proof: CentreMerkleTree.Proof, since former: UInt64?, head: TreeHead) {
         self.init(
             leaf: proof.leaf, place: proof.place, path: proof.path,
             growth: former.map { Growth(size: $0, hashes: proof.growth) }, head: head)

@@ -31,7 +31,7 @@ package struct HeadOperations {
     package func add(to handlers: inout Handlers) {
         handlers[.listHeads] = { call throws(NodeError) in
             let limit = try call.limit()
-            _ = try await acts.vouched()
+            _ = try await acts.confirmedReadIndex()
             let heads = try NodeError.translated(store.tree.heads(limit: limit))
             var answers: [HeadAnswer] = []
             for head in heads { if let answer = try answer(head) { answers.append(answer) } }
@@ -62,7 +62,7 @@ package struct HeadOperations {
             throw NodeError(.inner, "The head of the tree cannot be signed: \(error)")
         }
         let caller = Caller(officer: "", purpose: "\(head.size) entries")
-        let entry = try acts.access(HeadAction.signed, [], at: head.size, terms: head.text, caller)
+        let entry = try acts.access(TreeHeadAction.signed, [], at: head.size, terms: head.text, caller)
         guard case .recorded = try await acts.commit([.access(entry)])[0] else { throw .noLeader }
         return head
     }
@@ -102,7 +102,7 @@ package struct HeadOperations {
                 """)
     }
 
-    private func answer(_ stored: CentreTree.Head) throws(NodeError) -> HeadAnswer? {
+    private func answer(_ stored: CentreMerkleTree.Head) throws(NodeError) -> HeadAnswer? {
         guard let (row, head, witnesses) = try read(stored) else { return nil }
         return HeadAnswer(
             tree: head.tree.text, size: head.size, at: Moments.text(milliseconds: row.stamp.milliseconds),
@@ -111,8 +111,8 @@ package struct HeadOperations {
 
     /// Reads a head with all valid signatures of territories. Nil if the journal entry cannot be opened.
     private func read(
-        _ stored: CentreTree.Head
-    ) throws(NodeError) -> (row: CentreJournal.Row, head: TreeHead, witnesses: [HeadAnswer.Witness])? {
+        _ stored: CentreMerkleTree.Head
+    ) throws(NodeError) -> (row: CentreAuditLog.Row, head: TreeHead, witnesses: [HeadAnswer.Witness])? {
         let row = try NodeError.translated(store.journal.row(at: stored.at))
         guard var head = SignedHeads.head(in: row) else { return nil }
         var witnesses: [HeadAnswer.Witness] = []
@@ -120,7 +120,7 @@ package struct HeadOperations {
             let answer = try NodeError.translated(store.journal.row(at: at))
             let lines = AccessNote.text(AccessNote.terms, in: answer.opened).split(separator: "\n").map(String.init)
             let territory = answer.author?.territory ?? ""
-            let agrees = answer.action == HeadAction.cosigned
+            let agrees = answer.action == TreeHeadAction.cosigned
             if agrees {
                 guard lines.count == 2, let cosigner = Cosigner(lines[0]), let line = NoteSignature(lines[1]),
                     cosigner.name == head.tree.cosigner(of: territory)
@@ -154,7 +154,7 @@ package struct HeadOperations {
 
     /// - Parameter entry: number of a document, or log and index.
     private func prove(_ entry: String, since former: UInt64?) async throws(NodeError) -> ProofAnswer {
-        _ = try await acts.vouched()
+        _ = try await acts.confirmedReadIndex()
         let at = try address(of: entry)
         let (proven, leaf) = try leaf(of: at)
         try requireAgreement()
@@ -225,7 +225,7 @@ package struct HeadOperations {
     ///   the centre has signed no head since its last recovery.
     package func answer(_ question: HeadQuestion, from territory: String) async throws(NodeError) -> [UInt8] {
         // A former leader, or one that has not applied all entries, would show an older head than before.
-        _ = try await acts.vouched()
+        _ = try await acts.confirmedReadIndex()
         let author = AuthorNumber(question.author)
         let name = try name()
         return try NodeError.translating { () throws(StorageError) -> [UInt8] in

@@ -5,11 +5,11 @@ package import Replication
 /// Background task that signs the head of the tree over all logs.
 package struct HeadSigning {
     let node: CentreNode
-    let lead: GroupLead
+    let lead: GroupLeadership
     let heads: HeadOperations
     let logger: Logger
 
-    package init(node: CentreNode, lead: GroupLead, heads: HeadOperations, logger: Logger) {
+    package init(node: CentreNode, lead: GroupLeadership, heads: HeadOperations, logger: Logger) {
         self.node = node
         self.lead = lead
         self.heads = heads

@@ -18,14 +18,14 @@ import Wire
 /// and countersigns nothing more.
 package struct HeadWitness: Sendable {
     let node: TerritoryNode
-    let journal: TerritoryJournal
+    let journal: TerritoryAuditLog
     let files: OpenedFiles
     let own: OwnCertificate
     let level: LevelInForce
     let logger: Logger
 
     package init(
-        node: TerritoryNode, journal: TerritoryJournal, files: OpenedFiles, own: OwnCertificate, level: LevelInForce,
+        node: TerritoryNode, journal: TerritoryAuditLog, files: OpenedFiles, own: OwnCertificate, level: LevelInForce,
         logger: Logger
     ) {
         self.node = node
@@ -99,7 +99,7 @@ package struct HeadWitness: Sendable {
         let cosigner = Cosigner(
             name: proof.head.tree.cosigner(of: node.seat.territory), publicKey: key.publicKey)
         let line = try cosigner.signature(on: proof.head, atSeconds: SystemClock.wallSeconds, by: key)
-        try await write(HeadAction.cosigned, proof.head, terms: "\(cosigner.text)\n\(line.line)")
+        try await write(TreeHeadAction.cosigned, proof.head, terms: "\(cosigner.text)\n\(line.line)")
         proof.head.signatures.append(line)
         try directory.write(Array((cosigner.text + "\n").utf8), to: directory.cosigner)
         try directory.write(Array(proof.text.utf8), to: directory.headProof)
@@ -132,7 +132,7 @@ package struct HeadWitness: Sendable {
     /// Reports the head, then writes the file that ends the questions. So a report that fails is repeated.
     private func refuse(_ proof: EntryProof, because doubt: String) async throws {
         let directory = files.directory
-        try await write(HeadAction.refused, proof.head, terms: doubt)
+        try await write(TreeHeadAction.refused, proof.head, terms: doubt)
         try directory.write(Array("\(doubt)\n\n\(proof.text)".utf8), to: directory.refusedHead)
         logger.critical(
             """

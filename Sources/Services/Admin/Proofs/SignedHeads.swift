@@ -13,7 +13,7 @@ package struct SignedHeads {
         self.store = store
     }
 
-    static func head(in row: CentreJournal.Row) -> TreeHead? {
+    static func head(in row: CentreAuditLog.Row) -> TreeHead? {
         TreeHead(AccessNote.text(AccessNote.terms, in: row.opened))
     }
 

@@ -12,12 +12,12 @@ import StoreBase
 package struct ExportOperations {
     let records: RecordQueries
     let reports: ReportOperations
-    let journal: FeedJournal
+    let journal: FeedAuditLog
 
-    package init(records: RecordQueries, reports: ReportOperations, journal: any SignInJournal) {
+    package init(records: RecordQueries, reports: ReportOperations, journal: any SignInAuditLog) {
         self.records = records
         self.reports = reports
-        self.journal = FeedJournal(journal, action: "record.export")
+        self.journal = FeedAuditLog(journal, action: "record.export")
     }
 
     package func add(to handlers: inout Handlers) {
@@ -31,8 +31,8 @@ package struct ExportOperations {
 
     private func page(_ call: ServiceCall) async throws(NodeError) -> ExportPage {
         try call.caller.requireNation()
-        _ = try await records.acts.vouched(.cards)
-        try records.acts.requireLostActs()
+        _ = try await records.acts.confirmedReadIndex(.cards)
+        try records.acts.requireLostActsRestored()
         try requireApproval(of: call.caller)
         let after = call.query["after"]
         var writer = try ExportWriter(records, after: after, limit: call.limit())
@@ -43,7 +43,7 @@ package struct ExportOperations {
     /// A caller without a login passes the access gate only on the socket, and only while sign-in is optional.
     private func requireApproval(of caller: Caller) throws(NodeError) {
         let (law, today) = (records.law.current, SystemClock.today)
-        guard caller.login != nil, law.officers.haveBeenTwo(role: OfficerRole.supervisor.rawValue, until: today),
+        guard caller.login != nil, law.officers.hasHadTwoOfficers(role: OfficerRole.supervisor.rawValue, until: today),
             !law.approvals.approvals.values.contains(where: { Self.permits($0, caller.officer, on: today) })
         else { return }
         throw NodeError(

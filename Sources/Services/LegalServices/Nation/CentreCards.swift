@@ -90,7 +90,7 @@ package struct CentreCards: DocumentService {
     }
 
     /// Refutes nothing. At the centre, national rules are checked when the entry is applied.
-    package func refuted(_ documents: [CheckedDocument]) async throws(NodeError) -> [[Refutation]] {
+    package func refuted(_ documents: [CheckedDocument]) async throws(NodeError) -> [[ReferenceContradiction]] {
         documents.map { _ in [] }
     }
 

@@ -52,7 +52,7 @@ package struct FindingOperations {
     private func findings(
         _ filter: FindingFilter, skipping skip: Int
     ) async throws(NodeError) -> [FindingAnswer] {
-        _ = try await acts.vouched(.cards)
+        _ = try await acts.confirmedReadIndex(.cards)
         let today = SystemClock.today
         let lines = try NodeError.translating { () throws(StorageError) in try ordered(filter) }
         let edition = law.catalogue.edition(on: today)
@@ -79,7 +79,7 @@ package struct FindingOperations {
     /// Draws cards of a sender by lot, so that the sender cannot know which ones are checked.
     private func sample(_ call: ServiceCall) async throws(NodeError) -> Answer {
         let (period, limit) = (try Self.period(of: call), try call.limit())
-        _ = try await acts.vouched(.cards)
+        _ = try await acts.confirmedReadIndex(.cards)
         let all = try NodeError.translated(store.punctuality.records(of: call.name("code"), in: period))
         let drawn = all.shuffled().prefix(limit).sorted()
         var lines = try RecordQueries(store: store, law: law, acts: acts).lines(at: drawn)
@@ -91,7 +91,7 @@ package struct FindingOperations {
     private func punctuality(_ call: ServiceCall) async throws(NodeError) -> Answer {
         let period = try Self.period(of: call)
         let territory = try call.caller.territory(asking: call.query["territory"])
-        _ = try await acts.vouched(.cards)
+        _ = try await acts.confirmedReadIndex(.cards)
         let senders = law.current.senders
         let lines = try await withTaskExecutorPreference(ReportOperations.counts) { () throws(NodeError) in
             try await countCards(in: period, of: territory)

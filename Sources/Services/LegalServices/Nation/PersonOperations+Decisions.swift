@@ -55,7 +55,7 @@ extension PersonOperations {
 
     func candidates(_ call: ServiceCall) async throws(NodeError) -> Answer {
         let (number, caller) = (call.query["number"], call.caller)
-        let position = try await acts.vouched(.cards)
+        let position = try await acts.confirmedReadIndex(.cards)
         let wanted = try number.map { text throws(NodeError) in try serial(text) }
         let found = try ListCursor.page(
             after: call.cursor(numbers: 3), limit: call.limit(),
@@ -123,7 +123,7 @@ extension PersonOperations {
 
     private func requireNameless(_ basis: String, about subjects: [SubjectNumber]) throws(NodeError) {
         let persons = try NodeError.translated(store.subjects.identities(of: Set(subjects)))
-        try JournalWords.requireNameless([basis], about: persons)
+        try AuditLogWords.requireNameless([basis], about: persons)
     }
 
     // MARK: Several persons at once

@@ -21,7 +21,7 @@ extension PersonOperations {
         // The cursor has the number of pairs on earlier pages, and the first pair of this page.
         let cursor = try call.cursor(numbers: 3)?.numbers
         let earlier = Int(UInt32(clamping: cursor?[0] ?? 0))
-        let position = try await acts.vouched(.cards)
+        let position = try await acts.confirmedReadIndex(.cards)
         let (waiting, uncompared) = try NodeError.translating {
             () throws(StorageError) -> ([CentreSubjects.Conflict], Int) in
             let most = earlier + limit + Self.furtherPairs
@@ -60,7 +60,7 @@ extension PersonOperations {
     /// - Parameter list: numbers with commas between them.
     func compare(_ list: String, caller: Caller) async throws(NodeError) -> [ConflictAnswer] {
         let subjects = try Self.subjects(in: list)
-        let position = try await acts.vouched(.cards)
+        let position = try await acts.confirmedReadIndex(.cards)
         let persons = try subjects.map { subject throws(NodeError) in
             let person = try NodeError.translated(store.subjects.subject(subject))
             guard person.records.isEmpty else { return person.number }

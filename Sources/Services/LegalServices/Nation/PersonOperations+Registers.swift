@@ -57,7 +57,7 @@ extension PersonOperations {
     func accounts(
         _ filter: AccountFilter, after cursor: ListCursor? = nil, limit: Int, hasDetails: Bool = false, caller: Caller
     ) async throws(NodeError) -> Entries {
-        let position = try await acts.vouched(.cards)
+        let position = try await acts.confirmedReadIndex(.cards)
         let percent = try derivedPercent()
         let found = try ListCursor.page(
             after: cursor, limit: limit,
@@ -100,7 +100,7 @@ extension PersonOperations {
                 .invalid, "Changed entries can be filtered only by register and state. Nothing was shown.",
                 remedy: "Remove the other filters.")
         }
-        let position = try await acts.vouched(.cards)
+        let position = try await acts.confirmedReadIndex(.cards)
         let day = try NodeError.translated(store.day())
         func state(_ account: StoredAccount?) -> String { account.map { store.accounts.state(of: $0, on: day) } ?? "" }
         let found = try ListCursor.page(

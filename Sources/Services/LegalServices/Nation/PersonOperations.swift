@@ -92,7 +92,7 @@ package struct PersonOperations {
         let (anchors, isPartial) = try valueConflicts.anchors(matching: query)
         for anchor in anchors { shown += try NodeError.translated(store.records.subjects(of: anchor)) }
         try await acts.journal("person.find", Set(shown).sorted(), at: position, terms: query.words, caller)
-        try acts.requireLead(in: term)
+        try acts.requireLeadership(in: term)
         var answer = PersonFindAnswer(
             freshness: freshness, subjects: [], isCut: found.isCut, leftOut: UInt64(found.leftOut),
             derivedPercent: percent)
@@ -221,7 +221,7 @@ package struct PersonOperations {
     }
 
     func account(type: String, number: String, caller: Caller) async throws(NodeError) -> AccountAnswer {
-        let position = try await acts.vouched(.cards)
+        let position = try await acts.confirmedReadIndex(.cards)
         let percent = try derivedPercent()
         let found = try NodeError.translating { () throws(StorageError) in
             try store.accounts.entry(type: type, number: number)
@@ -271,7 +271,7 @@ package struct PersonOperations {
     }
 
     func accountCounts() async throws(NodeError) -> [AccountCountAnswer.Count] {
-        _ = try await acts.vouched(.cards)
+        _ = try await acts.confirmedReadIndex(.cards)
         let (today, counts) = try NodeError.translating { () throws(StorageError) in
             (try store.day(), try store.accounts.openCounts())
         }

@@ -13,7 +13,7 @@ struct PersonSearches {
     /// Returns those of the subjects that the caller has searched for in the last 30 days.
     func found(among subjects: Set<SubjectNumber>, by caller: Caller) async throws(NodeError) -> Set<SubjectNumber> {
         // A search is answered at the commit of its access entry. Wait until the entry is applied, too.
-        _ = try await acts.vouched()
+        _ = try await acts.confirmedReadIndex()
         let since = SystemClock.wallMilliseconds - Caller.searchDays * 86_400_000
         var found: Set<SubjectNumber> = []
         for subject in subjects

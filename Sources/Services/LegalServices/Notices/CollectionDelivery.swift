@@ -88,7 +88,7 @@ package struct CollectionDelivery {
     package func add(to handlers: inout Handlers) {
         handlers[.listCollections] = { call throws(NodeError) in
             let from = try call.day("from") ?? today.adding(days: -Self.days)
-            _ = try await acts.vouched()
+            _ = try await acts.confirmedReadIndex()
             return .value(CollectionsAnswer(copies: try copies(from: from, try known())))
         }
         handlers[.changeCollections] = { call throws(NodeError) in
@@ -113,7 +113,7 @@ package struct CollectionDelivery {
         }
         guard verb != .assign else { return try await assign(request, caller) }
         // Earlier changes count only after this node has applied their journal entries.
-        let position = try await acts.vouched()
+        let position = try await acts.confirmedReadIndex()
         let listed = try copies(from: ReportPeriod(request.period)?.lastDay ?? today, try known()).filter {
             $0.collection == request.collection && $0.period == request.period && $0.state != State.unclear.rawValue
         }
@@ -150,7 +150,7 @@ package struct CollectionDelivery {
     private func assign(
         _ request: CollectionRequest, _ caller: Caller
     ) async throws(NodeError) -> [CollectionsAnswer.Copy] {
-        let position = try await acts.vouched()
+        let position = try await acts.confirmedReadIndex()
         guard let first = ReportPeriod(request.period),
             // An act can come before its first period ends.
             let row = ReportSchedule.collections(

@@ -71,7 +71,7 @@ extension Outbox {
     func notice(ofLook index: EntryIndex, isReleased: Bool) throws(NodeError) -> Draft? {
         let row = try NodeError.translated(store.journal.row(at: LogAddress(author: .centre, index: index)))
         let code = AccessNote.text(AccessNote.ground, in: row.opened)
-        let ground = LookGround.all.first { $0.code == code }
+        let ground = AuditedReadGround.all.first { $0.code == code }
         guard ground?.isTold == true || isReleased, let text = notices?.code("VIEWED")?.labels else { return nil }
         let body = queries.law.current.officers.officer(named: row.officer)?.body ?? ""
         let seen = row.subjects.map { SubjectNumber($0) }

@@ -73,7 +73,7 @@ package struct Outbox {
 
     private func list(_ call: ServiceCall) async throws(NodeError) -> ListPage {
         let (limit, start) = (try call.limit(), try call.cursor(texts: 1)?.texts[0])
-        _ = try await acts.vouched()
+        _ = try await acts.confirmedReadIndex()
         let noted = try noted()
         let rest = try causes(noted).drop { start != nil && $0.id != start }
         guard start == nil || !rest.isEmpty else { throw .staleCursor }
@@ -93,7 +93,7 @@ package struct Outbox {
         }
         let (_, term) = try await acts.leaderPosition()
         // Earlier changes count only after this node has applied their journal entries.
-        let position = try await acts.vouched()
+        let position = try await acts.confirmedReadIndex()
         let noted = try noted()
         let causes = try causes(noted)
         var known = Set(causes.map(\.id))
@@ -130,7 +130,7 @@ package struct Outbox {
         if !terms.isEmpty {
             try await acts.journal(verb.action, [], at: position, terms: terms.joined(separator: " "), caller)
         }
-        try acts.requireLead(in: term)
+        try acts.requireLeadership(in: term)
         return OutboxAnswer(messages: found.map(\.message))
     }
 
@@ -145,7 +145,7 @@ package struct Outbox {
                 return person
             }
         }
-        try JournalWords.requireNameless([basis], about: persons)
+        try AuditLogWords.requireNameless([basis], about: persons)
     }
 
     /// Throws if somebody still waits for one of these messages. After a mistyped id, nobody would ever send it.
@@ -161,7 +161,7 @@ package struct Outbox {
     private func noted() throws(NodeError) -> Noted { try NodeError.translated(history.noted(in: store)) }
 
     /// Adds the ids of an audit entry. Returns false if they cannot be decrypted.
-    static func note(_ row: CentreJournal.Row, in noted: inout Noted) -> Bool {
+    static func note(_ row: CentreAuditLog.Row, in noted: inout Noted) -> Bool {
         guard let verb = Verb(rawValue: String(row.action.dropFirst(action.count))) else { return true }
         let ids = AccessNote.text(AccessNote.terms, in: row.opened).split(separator: " ").map(String.init)
         noted[verb, default: []].formUnion(ids)

@@ -35,7 +35,7 @@ package final class OutboxHistory: Sendable {
     func noted(in store: CentreStore) throws(StorageError) -> Outbox.Noted {
         try entries.withLock { state throws(StorageError) in
             for at in state.unread { Self.add(try store.journal.row(at: at), to: &state) }
-            var rows: [CentreJournal.Row]
+            var rows: [CentreAuditLog.Row]
             repeat {
                 rows = try store.outbox.entries(after: state.last, limit: Self.pageEntries)
                 for row in rows { Self.add(row, to: &state) }
@@ -45,7 +45,7 @@ package final class OutboxHistory: Sendable {
         }
     }
 
-    private static func add(_ row: CentreJournal.Row, to state: inout Entries) {
+    private static func add(_ row: CentreAuditLog.Row, to state: inout Entries) {
         state.last = max(state.last, row.at.index)
         if Outbox.note(row, in: &state.noted) { state.unread.remove(row.at) } else { state.unread.insert(row.at) }
     }

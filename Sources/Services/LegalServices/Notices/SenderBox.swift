@@ -20,7 +20,7 @@ struct SenderBox {
 
     func open(_ call: ServiceCall) async throws(NodeError) -> BoxAnswer {
         let after = UInt64(max(0, try call.after()))
-        let position = try await outbox.queries.acts.vouched()
+        let position = try await outbox.queries.acts.confirmedReadIndex()
         guard let sender = call.caller.sender else {
             return BoxAnswer(letters: [], owed: [], next: String(after), isEnd: true)
         }

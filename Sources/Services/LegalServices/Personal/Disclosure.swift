@@ -18,10 +18,10 @@ package struct Disclosure {
     let queries: RecordQueries
     let acts: CentreActs
     let law: LawInForce
-    let journal: JournalQueries
+    let journal: AuditLogQueries
 
     package init(
-        persons: PersonOperations, queries: RecordQueries, acts: CentreActs, law: LawInForce, journal: JournalQueries
+        persons: PersonOperations, queries: RecordQueries, acts: CentreActs, law: LawInForce, journal: AuditLogQueries
     ) {
         self.persons = persons
         self.queries = queries
@@ -58,7 +58,7 @@ package struct Disclosure {
         caller.purpose += " [sha256:\(digest)]"
         try await acts.journal(
             AccessEntry.disclosure, subject?.members ?? [], at: position, terms: Self.terms + iin, caller)
-        try acts.requireLead(in: term)
+        try acts.requireLeadership(in: term)
         var answer = DisclosureAnswer(text: text, digest: digest, perhaps: try others(besides: subject))
         answer.silentTerritories = freshness.filter(\.isSilent)
         return answer
@@ -138,8 +138,8 @@ package struct Disclosure {
             sheet.person = "\(name), \(iin)"
         }
         let found = try NodeError.translating { () throws(StorageError) in
-            try journal.journal(about: [own.person], JournalFilter(limit: Self.most), CentreJournal.Part()) { row in
-                own.wasSeen(by: row) && words(for: JournalLine(row), in: language) != nil
+            try journal.journal(about: [own.person], AuditLogFilter(limit: Self.most), CentreAuditLog.Part()) { row in
+                own.wasSeen(by: row) && words(for: AuditLogEntry(row), in: language) != nil
             }
         }
         for line in found.reversed() {
@@ -186,14 +186,14 @@ package struct Disclosure {
     // MARK: Looks
 
     /// Returns what the person may learn of a look; nil if nothing. No typed reason is told.
-    private func words(for line: JournalLine, in language: Language) -> String? {
+    private func words(for line: AuditLogEntry, in language: Language) -> String? {
         // A look whose reasons were destroyed or cannot be read can belong to an investigation, too.
         guard line.isLook, ![AccessNote.destroyed, AccessNote.unread].contains(line.basis) else { return nil }
         let officer = law.current.officers.officer(named: line.officer)
         let office = officer.map(\.body) ?? ""
         let body = office.isEmpty ? AnswerSheet.Words.system[language] : office
         guard line.ground.isEmpty else {
-            guard let ground = LookGround.all.first(where: { $0.code == line.ground }), ground.isTold else {
+            guard let ground = AuditedReadGround.all.first(where: { $0.code == line.ground }), ground.isTold else {
                 return nil
             }
             return Self.words(

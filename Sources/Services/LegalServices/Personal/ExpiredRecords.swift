@@ -11,7 +11,7 @@ struct ExpiredRecords {
     let store: CentreStore
     let acts: CentreActs
     let scope: PersonalScope
-    let matters: MatterActs
+    let matters: RestrictionOrders
 
     /// Records on one page. Each is read with the other records of its case.
     private static let pageMost = 500
@@ -19,7 +19,7 @@ struct ExpiredRecords {
     func expired(_ call: ServiceCall) async throws(NodeError) -> PersonalExpiredAnswer {
         let limit = min(try call.limit(), Self.pageMost)
         let after = try call.after()
-        let position = try await acts.vouched()
+        let position = try await acts.confirmedReadIndex()
         let expired = store.expiredData(on: SystemClock.today)
         let page = try NodeError.translating { () throws(StorageError) in
             try expired.page(after: after, limit: limit)

@@ -6,7 +6,7 @@ import Records
 package import Replication
 package import StoreBase
 
-/// Background task that blocks late cards of blocked and destroyed persons (`RestrictionWork`).
+/// Background task that blocks late cards of blocked and destroyed persons (`RestrictionPropagation`).
 package struct LateCardRestriction {
     let store: CentreStore
     let law: LawInForce

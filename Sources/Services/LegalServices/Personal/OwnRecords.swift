@@ -164,14 +164,14 @@ struct OwnRecords {
 
     /// Returns true if the look would have happened without the secret cards, too. A list of many persons does not
     /// count, because the journal does not say for which card it showed a person.
-    func wasSeen(by look: CentreJournal.Row) -> Bool {
+    func wasSeen(by look: CentreAuditLog.Row) -> Bool {
         guard !AccessEntry.searches.contains(look.action) else { return wasKnown(at: look) }
         let named = AccessNote.text(AccessNote.terms, in: look.opened).split(separator: " ")
         return named.contains { numbers.contains(String($0)) }
     }
 
     /// Returns true if a card that is not secret was there before the look.
-    func wasKnown(at look: CentreJournal.Row) -> Bool {
+    func wasKnown(at look: CentreAuditLog.Row) -> Bool {
         let day = Day(milliseconds: look.stamp.milliseconds)
         return open.contains { card in
             let first = card.record.documents[0]

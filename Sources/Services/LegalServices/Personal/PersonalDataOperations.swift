@@ -14,8 +14,8 @@ package struct PersonalDataOperations {
     let law: LawInForce
     let scope: PersonalScope
     let plans: PersonalPlans
-    package let matters: MatterActs
-    package let answers: MatterAnswers
+    package let matters: RestrictionOrders
+    package let answers: RestrictionViews
     let expiry: ExpiredRecords
     let checks: DestructionChecks
 
@@ -26,8 +26,8 @@ package struct PersonalDataOperations {
         self.law = law
         scope = PersonalScope(store: store, law: law, queries: queries)
         plans = PersonalPlans(store: store, law: law, acts: acts, queries: queries, scope: scope)
-        answers = MatterAnswers(store: store, law: law, scope: scope, holders: holders)
-        matters = MatterActs(
+        answers = RestrictionViews(store: store, law: law, scope: scope, holders: holders)
+        matters = RestrictionOrders(
             store: store, law: law, decisions: decisions, queries: queries, scope: scope,
             corrections: PersonalCorrections(store: store, law: law, queries: queries, cards: cards, scope: scope),
             answers: answers, destroyed: destroyed)

@@ -21,7 +21,7 @@ struct PersonalPlans {
     func plan(_ request: PersonalPlanRequest, _ caller: Caller) async throws(NodeError) -> PersonalPlanAnswer {
         var caller = caller
         (caller.basis, caller.purpose) = (request.basis, request.purpose)
-        let position = try await acts.vouched()
+        let position = try await acts.confirmedReadIndex()
         if request.listsClearTexts { return try await clearTexts(request, at: position, caller) }
         let person = try scope.person(iin: request.iin, bin: request.bin, subject: request.subject, in: request.records)
         let texts = try PersonalTexts(store, queries, about: person)

@@ -18,12 +18,12 @@ package struct PublishedList {
     let queries: RecordQueries
     let acts: CentreActs
     let law: LawInForce
-    let journaled: PublishedLooks
+    let journaled: PublicListReads
     let today: Day
 
     package init(
         cards: any ProceedingStore, store: CentreStore, queries: RecordQueries, acts: CentreActs, law: LawInForce,
-        journaled: PublishedLooks, today: Day
+        journaled: PublicListReads, today: Day
     ) {
         self.cards = cards
         self.store = store
@@ -38,7 +38,7 @@ package struct PublishedList {
         let language = try call.language()
         let limit = min(try call.limit(), Self.mostEntries)
         let after = try call.after()
-        let position = try await acts.vouched()
+        let position = try await acts.confirmedReadIndex()
         var anchors: [Int64] = []
         for proceeding in law.catalogue.edition(on: today).proceedings where proceeding.publication != nil {
             anchors += try NodeError.translating { () throws(StorageError) in
@@ -162,7 +162,7 @@ package struct PublishedList {
 }
 
 /// Persons in the public list for whom today's audit log already records a read by a given officer.
-package final class PublishedLooks: Sendable {
+package final class PublicListReads: Sendable {
     private let known = Mutex<(day: Day, looks: [String: Set<SubjectNumber>])>((Day(0), [:]))
 
     package init() {}

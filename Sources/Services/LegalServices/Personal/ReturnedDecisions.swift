@@ -9,7 +9,7 @@ import Storage
 import Synchronization
 
 /// Decisions that a recovered centre has lost. Territories bring them back with their reports, and the leader decides
-/// them again (`ReturnRound`).
+/// them again (`LostDecisionReplay`).
 package struct ReturnedDecisions {
     let store: CentreStore
     let node: CentreNode
@@ -69,7 +69,7 @@ package struct ReturnedDecisions {
     ///
     /// - Parameter reported: acts whose refusal is in the log of this node already.
     private func decideAgain(_ reported: inout Set<String>) async throws -> Round {
-        var round = try ReturnRound(store: store, credentials: keys.credentials(), isOwnKey: decisions.signs)
+        var round = try LostDecisionReplay(store: store, credentials: keys.credentials(), isOwnKey: decisions.signs)
         var failed: [UnrestoredDecision] = []
         while let step = try round.next() {
             do throws(NodeError) {

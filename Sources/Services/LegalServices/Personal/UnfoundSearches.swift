@@ -13,15 +13,15 @@ struct UnfoundSearches {
     /// Number of searches that are examined in one go. Other requests need the thread, too.
     static let slice = 2_000
 
-    private let persons: SoughtPersons
+    private let persons: AuditedPersonMatcher
 
     init(for persons: [PartyIdentity]) {
-        self.persons = SoughtPersons(persons)
+        self.persons = AuditedPersonMatcher(persons)
     }
 
     /// Returns the places of these searches in the centre's log, ascending; the latest ones if there are too many.
     func find(
-        in journal: CentreJournal, limit: Int, inGroupsOf size: Int = UnfoundSearches.slice
+        in journal: CentreAuditLog, limit: Int, inGroupsOf size: Int = UnfoundSearches.slice
     ) async throws(StorageError) -> [EntryIndex] {
         guard !persons.isEmpty else { return [] }
         var (found, place): ([EntryIndex], Int64?) = ([], nil)
@@ -45,7 +45,7 @@ struct NamingReasons {
     /// Returns the reasons as parts of the act. If there are too many, those of looks at the persons come first, and
     /// the latest ones before others.
     func find(
-        in journal: CentreJournal, limit: Int, inGroupsOf size: Int = UnfoundSearches.slice
+        in journal: CentreAuditLog, limit: Int, inGroupsOf size: Int = UnfoundSearches.slice
     ) async throws(StorageError) -> [PersonalAct.Part] {
         let surnames = PersonMarks(inActAbout: persons)
         var search = PersonSearch(for: persons)

@@ -80,7 +80,7 @@ package struct ConvictionCertificate {
         caller.purpose += " [sha256:\(digest)]"
         try await acts.journal(
             AccessEntry.disclosure, subject?.members ?? [], at: position, terms: "certificate iin \(iin)", caller)
-        try acts.requireLead(in: term)
+        try acts.requireLeadership(in: term)
         var answer = DisclosureAnswer(text: text, digest: digest)
         (answer.warnings, answer.silentTerritories) = (warnings, found.freshness.filter(\.isSilent))
         return answer

@@ -24,7 +24,7 @@ package struct PaperNames: Sendable {
     /// Returns name and post for a login, and room to write them for a system account.
     private func official(_ text: String) -> String {
         if let name = officers.officer(named: text)?.nameWithPost, !name.isEmpty { return name }
-        return JournalName(text).login ?? (text.hasPrefix("system:") ? OfficialPaper.blank : text)
+        return AuditedOfficer(text).login ?? (text.hasPrefix("system:") ? OfficialPaper.blank : text)
     }
 
     /// Returns the letter with words in place of its codes.

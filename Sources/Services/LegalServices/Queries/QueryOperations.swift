@@ -110,11 +110,11 @@ package struct QueryOperations {
     {
         let acts = records.acts
         let term = try await acts.leaderPosition().term
-        try acts.requireLostActs()
+        try acts.requireLostActsRestored()
         let read = try await QueryReading.of(plan, listing: listed, records)
         let audit = try call.queryAudit()
         try await acts.journal(audit.action, [], at: read.position.index.number, terms: audit.terms, audit.caller)
-        try acts.requireLead(in: term)
+        try acts.requireLeadership(in: term)
         return read
     }
 }

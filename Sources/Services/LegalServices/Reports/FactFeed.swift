@@ -14,12 +14,12 @@ import Vault
 /// and only its changed lines are read and sent.
 package struct FactFeed {
     let store: CentreStore
-    let journal: FeedJournal
+    let journal: FeedAuditLog
     private let layouts = FeedLayouts()
 
-    package init(store: CentreStore, journal: any SignInJournal) {
+    package init(store: CentreStore, journal: any SignInAuditLog) {
         self.store = store
-        self.journal = FeedJournal(journal)
+        self.journal = FeedAuditLog(journal)
     }
 
     package func add(to handlers: inout Handlers) {

@@ -68,7 +68,7 @@ package struct ReportOperations {
     }
 
     private func filedCounts(_ question: ReportQuestion) async throws(NodeError) -> ReportRunAnswer {
-        _ = try await acts.vouched(.cards)
+        _ = try await acts.confirmedReadIndex(.cards)
         let (form, period) = (question.form, question.period)
         guard let counts = FiledCounts(form: form, period: period, in: law.current.placed, law.catalogue) else {
             throw NodeError(
@@ -167,7 +167,7 @@ package struct ReportOperations {
         let newest = countings[series.periods.count - 1]
         let sections = try Self.sections(for: question, of: newest, isSeries: isSeries)
         let open = try PublicAnswer(question, countings.prefix(series.periods.count))
-        _ = try await acts.vouched(.cards)
+        _ = try await acts.confirmedReadIndex(.cards)
         let refused = try acts.refusedTerritories().filter { $0 == question.territory ?? $0 }
         let (position, reports, tables, others, recount) = try await counted(
             countings, sections, open.plans + (isSeries ? [] : SilentSender.plans(for: last)), recounting, published,

@@ -28,9 +28,9 @@ extension CentreService {
         findings.add(to: &handlers)
         reports.add(to: &handlers)
         QueryOperations(records: recordQueries, cards: cards).add(to: &handlers)
-        FactFeed(store: store, journal: CentreSignInJournal(acts: acts, peers: peers)).add(to: &handlers)
+        FactFeed(store: store, journal: CentreSignInAuditLog(acts: acts, peers: peers)).add(to: &handlers)
         ExportOperations(
-            records: recordQueries, reports: reports, journal: CentreSignInJournal(acts: acts, peers: peers)
+            records: recordQueries, reports: reports, journal: CentreSignInAuditLog(acts: acts, peers: peers)
         )
         .add(to: &handlers)
         decisions.add(to: &handlers)
@@ -179,12 +179,12 @@ extension CentreService {
 
     func name(ofOfficer name: String) -> String? { cards.name(ofOfficer: name) }
 
-    func journal(_ filter: JournalFilter, caller: Caller) async throws(NodeError) -> [JournalAnswer] {
+    func journal(_ filter: AuditLogFilter, caller: Caller) async throws(NodeError) -> [JournalAnswer] {
         try await journalQueries.journal(filter, caller: caller)
     }
 
     func noteRefusal(of operation: Contract.Operation, _ caller: Caller) async {
-        let journal = CentreSignInJournal(acts: acts, peers: peers)
+        let journal = CentreSignInAuditLog(acts: acts, peers: peers)
         await RefusedRequests(journal: journal, logger: logger).note(operation, caller)
     }
 
@@ -212,7 +212,7 @@ extension CentreService {
     func forward(_ request: [UInt8]) async throws(NodeError) -> [UInt8] { try await lead.forward(request) }
 }
 
-extension CentreService: JournalWriting {
+extension CentreService: AuditLogWriting {
     package func writeJournal(_ action: String, terms: String, _ caller: Caller) async throws(NodeError) {
         let entry = try acts.access(action, [], at: 0, terms: terms, caller)
         guard case .recorded = try await acts.commit([.access(entry)])[0] else { throw .noLeader }

@@ -38,16 +38,16 @@ final class CentreService: SignalledNode {
     /// Made before the salt is drawn, so that no jump between the two is missed.
     private let jumps = ClockJumps()
     let stopping = StopSignal()
-    private let answerer = Mutex<Callback<@Sendable ([UInt8], Asker) async -> [UInt8]>?>(nil)
+    private let answerer = Mutex<Callback<@Sendable ([UInt8], ForwardingPeer) async -> [UInt8]>?>(nil)
     let peers: Peers
     let outside = OutsideNodes()
     let keys: CentreKeys
-    let copies: (sender: CopySender, receiver: CopyReceiver)
+    let copies: (sender: SnapshotSender, receiver: SnapshotReceiver)
     let restart: CentreRestart
-    let lead: GroupLead
+    let lead: GroupLeadership
     /// Comparison of the members' derived tables.
-    let states = StateWatch()
-    private let listening = Milestone()
+    let states = DivergenceWatch()
+    private let listening = OneShotEvent()
     let accountsCheck = AccountsCheck()
     private let storedOutage = StoredOutage()
     let addresses: GroupAddresses
@@ -57,9 +57,9 @@ final class CentreService: SignalledNode {
     let outboxAccess = SerialAccess(waitingMost: 64)
     let outboxHistory = OutboxHistory()
     let destroyedAddressees = DestroyedAddressees()
-    let lookWatch = LookWatch()
+    let lookWatch = AuditedReadWatch()
     private let resourceClient = ResourceClient()
-    let publishedLooks = PublishedLooks()
+    let publishedLooks = PublicListReads()
     let publications = ChangedPublications()
     let delivery = CredentialDelivery()
     private let approvalOutcomes = ApprovalOutcomes()
@@ -96,7 +96,7 @@ final class CentreService: SignalledNode {
         let place = CentreDirectoryTrust(directory: files.directory, configuration: configuration)
         try place.check()
         // Before the first write, because the remains of an earlier run may have filled the disk.
-        CopySender.clean(files.directory)
+        SnapshotSender.clean(files.directory)
         try restart.checkStore(files)
         let api = try APICertificate.make(
             files, names: httpNames, authority: authority, node: own.identity, logger: logger)
@@ -122,12 +122,12 @@ final class CentreService: SignalledNode {
             logger: logger)
         self.addresses = addresses
         copies = (
-            CopySender(
+            SnapshotSender(
                 directory: files.directory, store: store, peers: peers, logger: logger, give: { node.give($0) },
                 head: { await node.head(at: $0) }),
-            CopyReceiver(staging: staging, peers: peers, logger: logger) { [stopping] in stopping.fail($0) }
+            SnapshotReceiver(staging: staging, peers: peers, logger: logger) { [stopping] in stopping.fail($0) }
         )
-        lead = GroupLead(
+        lead = GroupLeadership(
             store: store, node: node, peers: peers, addresses: addresses, outside: outside, sender: copies.sender,
             leaves: parts.leaves, stopping: stopping, logger: logger)
         forms = UnsentFormRows(files, logger)
@@ -223,7 +223,7 @@ final class CentreService: SignalledNode {
         try await node.close()
         try CentreDirectoryTrust(directory: files.directory, configuration: files.configuration).takeAgain(logger)
         try files.keyring.close()
-        try restart.installCopy(files)
+        try restart.installStagedSnapshot(files)
         files.lock.closeInOrder()
         if let end = outside.end { throw StopSignal.Fatal(description: end) }
     }
@@ -233,7 +233,7 @@ final class CentreService: SignalledNode {
 
     var wantsRestart: Bool { restart.wantsRestart }
 
-    func onForwarded(_ answer: @escaping @Sendable (_ request: [UInt8], _ asker: Asker) async -> [UInt8]) {
+    func onForwarded(_ answer: @escaping @Sendable (_ request: [UInt8], _ asker: ForwardingPeer) async -> [UInt8]) {
         answerer.withLock { $0 = Callback(answer) }
     }
 }
@@ -252,7 +252,9 @@ extension CentreService {
             law: law, own: own, node: node, peers: peers, keys: keys, restart: restart, logger: logger)
         let erasure = KeyErasure(
             store: store, node: node, peers: peers, keys: keys, sender: copies.sender, logger: logger)
-        let bundles = BundleRounds(store: store, node: node, keys: keys, desk: desk, imports: imports, logger: logger) {
+        let bundles = BundleMaintenance(
+            store: store, node: node, keys: keys, desk: desk, imports: imports, logger: logger
+        ) {
             try await self.bodies.handOverClosed()
         }
         return CentreMember(
@@ -373,8 +375,8 @@ extension CentreService {
 
     var overview: TerritoryOverview { TerritoryOverview(store: store, node: node, reports: nodeReports) }
 
-    var bodies: BodyOperations {
-        BodyOperations(
+    var bodies: OfficeOperations {
+        OfficeOperations(
             store: store, law: law, node: node, acts: acts, decisions: decisions, tokens: tokens,
             overview: overview, name: files.configuration.name, logger: logger)
     }
@@ -409,7 +411,7 @@ extension CentreService {
             store: store, law: law, node: node, drafters: drafters, forms: forms, steps: steps, queries: recordQueries)
     }
 
-    var journalQueries: JournalQueries { JournalQueries(store: store, node: node, acts: acts) }
+    var journalQueries: AuditLogQueries { AuditLogQueries(store: store, node: node, acts: acts) }
 
     var proceedingQueries: ProceedingQueries {
         ProceedingQueries(store: store, law: law, cards: cards, queries: recordQueries)

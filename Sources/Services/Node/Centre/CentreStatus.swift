@@ -19,7 +19,7 @@ struct CentreStatus {
     let store: CentreStore
     let node: CentreNode
     let peers: Peers
-    let lead: GroupLead
+    let lead: GroupLeadership
     let outside: OutsideNodes
     let repair: StoreRepair
     let signIns: SignIns
@@ -79,7 +79,7 @@ struct CentreStatus {
     /// Returns warnings if the keys of this node do not fit its data, if it holds work back, or if data were lost.
     private func ownWarnings() throws(NodeError) -> [String] {
         let fit = try NodeError.translated(
-            AuthorityFit(store.lawInForce.current.authority, own.identity, files.keyring))
+            AuthorityMismatch(store.lawInForce.current.authority, own.identity, files.keyring))
         let rollback = try NodeError.translated(store.rollback()).map { _ in Self.rolledBack }
         return [
             rollback, disabledOfficers, fit.olderKeys, lead.isOpen ? fit.olderData : nil,

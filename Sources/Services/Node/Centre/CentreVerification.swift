@@ -89,13 +89,13 @@ struct CentreVerification {
             try store.applyNextEntries(of: log)
             return []
         } catch {
-            let verdict: VerifyReport.Check.Verdict = LeftOutEntry(error) == nil ? .notCompared : .damaged
+            let verdict: VerifyReport.Check.Verdict = SkippedRaftEntry(error) == nil ? .notCompared : .damaged
             return [VerifyReport.Check(name: "next entries", verdict: verdict, finding: "\(error)")]
         }
     }
 
     /// Returns the entry at which the next start would stop; nil if it applies its first entries.
-    func unapplicableEntry() throws(NodeError) -> LeftOutEntry? {
+    func unapplicableEntry() throws(NodeError) -> SkippedRaftEntry? {
         let authorities = try NodeCertificates.firstAuthorityKeys(of: try NodeCertificates.identity(files))
         let (store, log) = try NodeError.translated(open(authorities: authorities))
         defer {
@@ -106,7 +106,7 @@ struct CentreVerification {
             try store.applyNextEntries(of: log)
             return nil
         } catch {
-            guard let entry = LeftOutEntry(error) else { throw NodeError(error) }
+            guard let entry = SkippedRaftEntry(error) else { throw NodeError(error) }
             return entry
         }
     }
@@ -115,7 +115,7 @@ struct CentreVerification {
     private func sealedData(_ store: CentreStore) throws(StorageError) -> [VerifyReport.Check] {
         let census = try store.unread.census { try files.keyring.isDeleted(author: $0.number, leaf: $1) }
         guard let identity = try? NodeCertificates.identity(files),
-            let fault = try AuthorityFit(store.lawInForce.current.authority, identity, files.keyring).olderKeys
+            let fault = try AuthorityMismatch(store.lawInForce.current.authority, identity, files.keyring).olderKeys
         else { return [VerifyReport.Check(census)] }
         return [VerifyReport.Check(name: "authority", passed: false, finding: fault), VerifyReport.Check(census)]
     }

@@ -13,14 +13,14 @@ import Wire
 /// Recovery of a centre that has lost its quorum: the centre continues from one node (design, "Centre behind"). The
 /// recovery appends to the node's log a control entry that records the recovery, and a group of this node alone, under
 /// a number above all earlier ones. The numbers of the other nodes are retired. Such a node can only join again as a
-/// new one, with a token. The log is rewritten only to leave out an entry that cannot be applied (`LeftOutEntry`).
+/// new one, with a token. The log is rewritten only to leave out an entry that cannot be applied (`SkippedRaftEntry`).
 extension LocalNodeFactory {
     /// Examines the remains of a centre that has lost its quorum. Returns their summaries, and a plan if a node of the
     /// centre is among them. Changes nothing.
     package func planRecovery(_ options: RecoveryOptions, at now: UInt64 = SystemClock.wallMilliseconds)
         async throws(NodeError) -> RecoveryAnswer
     {
-        var remains: [NodeRemains] = []
+        var remains: [StoppedNodeSummary] = []
         for directory in options.directories { remains.append(try .read(directory, whole: options.isWhole)) }
         // The manual lets the operator bring the summaries of all machines together, that of this one included.
         for summary in options.summaries where !remains.contains(where: { $0.covers(summary) }) {
@@ -48,7 +48,7 @@ extension LocalNodeFactory {
     ///
     /// - Parameter notes: receives the reason for each node that cannot ask.
     private static func askVoters(
-        _ nodes: [NodeRemains], secretFile: String?, notes: inout [String]
+        _ nodes: [StoppedNodeSummary], secretFile: String?, notes: inout [String]
     ) async throws(NodeError) -> AskedVoters? {
         var asked: AskedVoters?
         for node in nodes {
@@ -68,7 +68,7 @@ extension LocalNodeFactory {
 
     /// Compares each log that two nodes hold, at the end of the shorter copy. The archive of the longer copy has the
     /// digest.
-    private static func differences(_ all: [NodeRemains], local: [String]) throws(NodeError) -> [String] {
+    private static func differences(_ all: [StoppedNodeSummary], local: [String]) throws(NodeError) -> [String] {
         var differences: [String] = []
         for (node, directory) in zip(all, local) where node.centre != nil {
             let store = try NodeError.translating { () throws(StorageError) in
@@ -143,8 +143,8 @@ extension LocalNodeFactory {
     /// Returns the named entry if it stops this node and no examined node has applied it. So a wrong number never
     /// removes an entry that was acknowledged.
     private static func entry(
-        toLeaveOut index: UInt64, at node: NodeRemains, _ plan: RecoveryPlan, secretFile: String?
-    ) throws(NodeError) -> LeftOutEntry {
+        toLeaveOut index: UInt64, at node: StoppedNodeSummary, _ plan: RecoveryPlan, secretFile: String?
+    ) throws(NodeError) -> SkippedRaftEntry {
         if let other = plan.nodes.first(where: { $0.generation == plan.chosen.generation && $0.applied >= index }) {
             throw NodeError(
                 .refused, "\(other.name) has applied entry \(index), so it cannot be left out. Nothing was changed.",
@@ -167,7 +167,9 @@ extension LocalNodeFactory {
 
     /// Copies the store and the files that identify the node. The keyring, which holds the node's private key, stays
     /// unchanged and is never part of a copy.
-    private static func copy(_ directory: NodeDirectory, _ node: NodeRemains, to folder: String) throws(NodeError) {
+    private static func copy(_ directory: NodeDirectory, _ node: StoppedNodeSummary, to folder: String)
+        throws(NodeError)
+    {
         let manager = FileManager.default
         do {
             let segments = try manager.contentsOfDirectory(atPath: directory.raftLog)
@@ -221,7 +223,7 @@ extension LocalNodeFactory {
                     isWhole: false))
         }
         var (order, files) = try prepared(options, sentence: sentence)
-        if let officers = try await RecoveryConsent(files).obtained(signIn) { order.officer = officers }
+        if let officers = try await RecoveryApproval(files).obtained(signIn) { order.officer = officers }
         return try complete(order, files, at: SystemClock.wallMilliseconds)
     }
 
@@ -348,7 +350,8 @@ extension LocalNodeFactory {
 
 extension RecoveryOrder {
     init(
-        _ node: NodeRemains, _ centre: NodeRemains.Centre, _ plan: RecoveryPlan, officer: String, sentence: String,
+        _ node: StoppedNodeSummary, _ centre: StoppedNodeSummary.Centre, _ plan: RecoveryPlan, officer: String,
+        sentence: String,
         copy: String
     ) {
         self.init(
@@ -388,13 +391,13 @@ extension RecoveryOrder {
     }
 }
 
-extension NodeRemains {
+extension StoppedNodeSummary {
     fileprivate var owner: FileOwner {
         FileOwner(cluster: Hex.decode(cluster) ?? [], node: "centre \(place)")
     }
 
     /// Returns true if the other summary is of this node, and shows no entry that this one lacks.
-    fileprivate func covers(_ other: NodeRemains) -> Bool {
+    fileprivate func covers(_ other: StoppedNodeSummary) -> Bool {
         guard (cluster, place, number) == (other.cluster, other.place, other.number) else { return false }
         guard let centre, let theirs = other.centre else { return territory?.last ?? 0 >= other.territory?.last ?? 0 }
         return (centre.generation, centre.lastTerm, centre.last) >= (theirs.generation, theirs.lastTerm, theirs.last)

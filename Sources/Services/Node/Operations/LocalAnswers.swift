@@ -39,7 +39,7 @@ package protocol LocalAnswers: NodeService {
 
     // The node itself
     func nodeStatus() async throws(NodeError) -> NodeStatusAnswer
-    func journal(_ filter: JournalFilter, caller: Caller) async throws(NodeError) -> [JournalAnswer]
+    func journal(_ filter: AuditLogFilter, caller: Caller) async throws(NodeError) -> [JournalAnswer]
     /// Confirms, on behalf of an operator, that this machine's clock is right although other nodes report another time.
     func trustClock() async
     /// Requests an orderly stop and returns at once.

@@ -35,7 +35,7 @@ struct NodeOperations {
     /// - Parameter person: IIN or BIN of the subject that the entries must be about; nil for all entries.
     private func journal(_ call: ServiceCall, about person: String?) async throws(NodeError) -> Answer {
         let limit = try call.limit()
-        var filter = JournalFilter(
+        var filter = AuditLogFilter(
             officer: call.query["officer"], action: call.query["action"],
             iin: try person.map { text throws(NodeError) in
                 try SubjectQuery.number(text, isOfEntity: false, field: "iin")

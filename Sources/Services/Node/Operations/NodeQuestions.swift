@@ -14,12 +14,12 @@ struct NodeQuestions {
     let followerReads: FollowerReads
     let health: @Sendable () -> MemberHealth
     /// Returns the function that answers by the HTTP API; nil if the API has not started yet.
-    let answerer: @Sendable () -> (@Sendable ([UInt8], Asker) async -> [UInt8])?
+    let answerer: @Sendable () -> (@Sendable ([UInt8], ForwardingPeer) async -> [UInt8])?
 
     /// Answers a question of another node: about a sign-in, a head or the reports of territories here, any other by the
     /// HTTP API.
     /// Returns nil if the API has not started yet.
-    func answer(_ question: [UInt8], from asker: Asker) async -> [UInt8]? {
+    func answer(_ question: [UInt8], from asker: ForwardingPeer) async -> [UInt8]? {
         if let asked = OfficerQuestion(question) { return await signIns.answer(asked, from: asker) }
         if let asked = HeadQuestion(question), case .territory(let territory) = asker {
             return (try? await heads.answer(asked, from: territory)) ?? []
@@ -39,7 +39,7 @@ struct NodeQuestions {
         await withDiscardingTaskGroup { group in
             for await asked in node.questions {
                 group.addTask {
-                    let asker = Asker.territory(asked.peer.territory)
+                    let asker = ForwardingPeer.territory(asked.peer.territory)
                     guard let bytes = await self.answer(asked.bytes, from: asker) else { return }
                     self.node.lines.send(.answer(number: asked.number, bytes: bytes), to: asked.session)
                 }

@@ -15,7 +15,7 @@ struct WaitingWork {
     let law: LawInForce
     let members: MemberOperations
     let reports: ReportOperations
-    let matters: MatterAnswers
+    let matters: RestrictionViews
     let collections: CollectionDelivery
 
     func answer(_ caller: Caller) async throws(NodeError) -> DeskAnswer {
@@ -35,7 +35,7 @@ struct WaitingWork {
     /// - Parameter blocked: subjects of blocked persons, whom no list names.
     private func waiting(
         _ work: DeskAnswer.Work, _ caller: Caller, _ territory: String?, except blocked: Set<SubjectNumber>
-    ) async throws(NodeError) -> WaitingCounts.Count? {
+    ) async throws(NodeError) -> PendingDecisionCounts.Count? {
         let stored = store.waiting(upTo: DeskAnswer.Line.most + 1, except: blocked)
         let today = SystemClock.today
         let codes = law.catalogue.proceedings(decidedBy: caller.stepRole)
@@ -46,7 +46,7 @@ struct WaitingWork {
             let end = Self.endOfDue(from: today, law.catalogue)
             let due = try NodeError.translated(
                 stored.lateProceedings(on: end, from: today, codes: codes, of: territory))
-            return WaitingCounts.Count(number: due.number)
+            return PendingDecisionCounts.Count(number: due.number)
         case .discrepancies: return try NodeError.translated(stored.discrepancies(of: territory))
         case .findings: return try NodeError.translated(stored.findings(of: territory))
         case _ where territory != nil: return nil
@@ -66,7 +66,7 @@ struct WaitingWork {
             return Self.count(late.map { Day(text: $0.due) })
         case .changedForms:
             let changed = await reports.changedPublications()
-            var count = WaitingCounts.Count(number: changed.periods.count)
+            var count = PendingDecisionCounts.Count(number: changed.periods.count)
             count.isPartial = !changed.isComplete
             return count
         case .missingHolidays:
@@ -81,7 +81,7 @@ struct WaitingWork {
         case .collections: return Self.count(try collections.waiting().map { Day(text: $0.due) })
         case .territories: return Self.count(try silentTerritories())
         case .members: return Self.count(try failedMembers())
-        case .warnings: return WaitingCounts.Count(number: members.warnings().count)
+        case .warnings: return PendingDecisionCounts.Count(number: members.warnings().count)
         }
     }
 
@@ -94,8 +94,8 @@ struct WaitingWork {
     private static let changedDays = 30
 
     /// - Parameter days: day of each case; nil if it is not known.
-    private static func count(_ days: [Day?]) -> WaitingCounts.Count {
-        WaitingCounts.Count(number: days.count, since: days.compactMap(\.self).min())
+    private static func count(_ days: [Day?]) -> PendingDecisionCounts.Count {
+        PendingDecisionCounts.Count(number: days.count, since: days.compactMap(\.self).min())
     }
 
     /// Returns the days of the requests to which this officer can agree.

@@ -15,7 +15,7 @@ import Wire
 /// Bundles of a territory's node: export of the log, and import of the receipt.
 struct TerritoryBundles {
     let node: TerritoryNode
-    let journal: TerritoryJournal
+    let journal: TerritoryAuditLog
     let files: OpenedFiles
     let own: OwnCertificate
     let link: CentreLink
@@ -216,7 +216,7 @@ struct TerritoryBundles {
     func refusal(at frontier: Frontier) async throws(NodeError) -> Refusal? {
         let last = await node.standing.state.last
         let own = try NodeError.translated(node.store.digest(at: min(frontier.index, last)))
-        return CarriedFrontier(frontier, last: last, own: own?.digest).refusal(at: frontier.index, last: last)
+        return FrontierComparison(frontier, last: last, own: own?.digest).refusal(at: frontier.index, last: last)
     }
 
     func status() throws(NodeError) -> BundlesAnswer {

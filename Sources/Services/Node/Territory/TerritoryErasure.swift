@@ -48,7 +48,7 @@ extension TerritoryService {
     /// Time between two looks for new destructions.
     private static let erasurePause = Duration.seconds(1)
 
-    func tendErasures() async {
+    func runErasures() async {
         // A node that never hears the centre must still be able to stop.
         while !node.settled.isReached {
             do { try await Task.sleep(for: Self.erasurePause) } catch { return }

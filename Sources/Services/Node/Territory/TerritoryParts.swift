@@ -20,7 +20,7 @@ package struct TerritoryParts {
     package let opener: BlockOpener
     package let indexing: TerritoryIndexing
     package let drafters: DrafterPool
-    package let moving: Moving
+    package let moving: QuarantineMover
     package let storing: TerritoryStoring
     package let role: Territory
 
@@ -66,7 +66,7 @@ package struct TerritoryParts {
         let sealer = Mutex(
             BlockSealer(
                 author: seat.author, tree: tree, salt: salt, leaves: leaves, dictionaries: dictionaries, level: level))
-        moving = Moving(
+        moving = QuarantineMover(
             store: store, blind: files.blind, catalogue: { law.catalogue }, level: { level.current }
         ) { [keyring = files.keyring] unopened, document, at throws(StorageError) in
             try ShardBlocks(in: store, opener: opener, keyring: keyring, law: law.current)

@@ -18,7 +18,7 @@ extension TerritoryService {
         guard try call.caller.territory(asking: call.query["territory"]) ?? own == own else { return [] }
         let (skip, limit) = (try call.skip(), try call.limit())
         var lines: [FindingAnswer] = []
-        var last: TakenFinding?
+        var last: ReceivedFinding?
         repeat {
             let page = try NodeError.translated(
                 node.store.openFindings(code: call.query["code"], after: last, limit: skip + limit))
@@ -32,15 +32,15 @@ extension TerritoryService {
     }
 
     /// Moves the cursor of the findings past the cards of other senders.
-    private func skipping(after last: TakenFinding?, to sender: String?) throws(StorageError) -> TakenFinding? {
+    private func skipping(after last: ReceivedFinding?, to sender: String?) throws(StorageError) -> ReceivedFinding? {
         guard let last, let sender else { return last }
         let next = try node.store.seek([.sender(sender)], after: last.at.packed - 1, isNewestFirst: false)
         let at = LogAddress(packed: next.map { $0.after + 1 } ?? .max)
-        return at == last.at ? last : TakenFinding(at: at, code: "", field: "", severity: last.severity)
+        return at == last.at ? last : ReceivedFinding(at: at, code: "", field: "", severity: last.severity)
     }
 
     /// Returns nil if the card has another kind or sender than the request. The test needs no decryption.
-    private func line(of finding: TakenFinding, _ call: ServiceCall) throws(NodeError) -> FindingAnswer? {
+    private func line(of finding: ReceivedFinding, _ call: ServiceCall) throws(NodeError) -> FindingAnswer? {
         guard let stored = try NodeError.translated(node.store.entry(finding.at)) else { return nil }
         let entry = try decode(stored.bytes, at: finding.at)
         guard case .document(let card) = entry.body, call.kind ?? card.kind == card.kind,

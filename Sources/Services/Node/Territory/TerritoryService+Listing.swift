@@ -44,7 +44,7 @@ extension TerritoryService {
     }
 
     private func list(_ lines: [RecordPage.Line], next: String?) async throws(NodeError) -> RecordListAnswer {
-        let isShowable = try await node.showable()
+        let isShowable = try await node.replicatedEntryFilter()
         return RecordListAnswer(
             records: try markingReleased(lines.filter { isShowable($0.at) }.map(\.shown)), next: next)
     }

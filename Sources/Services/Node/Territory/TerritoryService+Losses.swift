@@ -104,5 +104,5 @@ extension TerritoryService {
 }
 
 extension TerritoryState {
-    fileprivate var continuedLogs: [FormerProgress] { formers.filter { $0.kind == .continued } }
+    fileprivate var continuedLogs: [LogCopyProgress] { formers.filter { $0.kind == .continued } }
 }

@@ -81,7 +81,7 @@ extension TerritoryService {
             let documents = one.opening.documents + one.record(of: one.state.last).documents
             found.append((documents.map(\.at), rendering.line(one)))
         }
-        let isShowable = try await node.showable()
+        let isShowable = try await node.replicatedEntryFilter()
         let last = lines.count < filter.limit ? nil : lines.last
         return ProceedingListAnswer(
             proceedings: found.filter { $0.entries.allSatisfy(isShowable) }.map(\.line), next: last?.place.text)
@@ -120,7 +120,7 @@ extension TerritoryService {
         _ number: String, language: Language, caller: Caller
     ) async throws(NodeError) -> ProceedingAnswer {
         let found = try openProceeding(number, caller)
-        try await node.requireShowable(
+        try await node.requireReplicated(
             [found.opening, found.record(of: found.state.last)].flatMap(\.documents).map(\.at))
         var answer = ProceedingRendering(language: language, today: Day(milliseconds: now())).proceeding(found)
         answer.facts = found.facts(for: caller, rendering)

@@ -102,7 +102,7 @@ extension TerritoryService: OfficeCards {
     }
 
     func lines(at openings: [LogAddress]) async throws(NodeError) -> [RecordListAnswer.Line] {
-        try await node.requireShowable(openings)
+        try await node.requireReplicated(openings)
         return try openings.map { at throws(NodeError) in try read(opening: at).map(line) }.compactMap(\.self)
     }
 }

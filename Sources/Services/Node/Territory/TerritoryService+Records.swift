@@ -33,7 +33,7 @@ extension TerritoryService {
         await settled()
         let record = try found(number, caller)
         for document in record.documents { try mayBeOpened(document.at) }
-        try await node.requireShowable(record.documents.map(\.at))
+        try await node.requireReplicated(record.documents.map(\.at))
         return Amendment(
             record: record.unrestricted, body: node.seat.territory, officer: caller.officer,
             today: Day(milliseconds: now()))
@@ -62,7 +62,7 @@ extension TerritoryService {
             let record = try SkippedRecords.skipping(number) { () throws(NodeError) in try found(number, caller) }
             if let record { records.append((number, record)) }
         }
-        try await node.requireShowable(records.flatMap(\.record.documents).map(\.at))
+        try await node.requireReplicated(records.flatMap(\.record.documents).map(\.at))
         return try await described(records) { shown throws(NodeError) in
             try await ownJournal.shown(shown, as: "record.list", caller)
         }
@@ -106,10 +106,10 @@ extension TerritoryService {
     }
 
     func awaitCopies(ofRepeats numbers: [String]) async throws(NodeError) {
-        let isShowable = try await node.showable()
+        let isShowable = try await node.replicatedEntryFilter()
         guard !isShowable(LogAddress(author: node.seat.author, index: 1 << 40 - 1)) else { return }
         let entries = try numbers.map { number throws(NodeError) in try address(of: number) }
-        try await node.requireShowable(entries.compactMap(\.self))
+        try await node.requireReplicated(entries.compactMap(\.self))
     }
 
     func record(numbered number: String) throws(NodeError) -> ReadRecord? {

@@ -12,11 +12,12 @@ import TerritoryShard
 /// Check of references against the shard: finds documents that name a record with the wrong kind or state. If the shard
 /// does not hold the record, the node accepts the reference. The centre checks it when it applies the document.
 extension TerritoryService {
-    func refuted(_ documents: [CheckedDocument]) async throws(NodeError) -> [[Refutation]] {
+    func refuted(_ documents: [CheckedDocument]) async throws(NodeError) -> [[ReferenceContradiction]] {
         try refutations(of: documents) { _ in nil }
     }
 
-    func refuted(_ document: CheckedDocument, unstored: (RecordID) -> UnstoredRecord?) throws(NodeError) -> [Refutation]
+    func refuted(_ document: CheckedDocument, unstored: (RecordID) -> UnstoredRecord?) throws(NodeError)
+        -> [ReferenceContradiction]
     {
         try refutations(of: [document], unstored: unstored)[0]
     }
@@ -30,19 +31,19 @@ extension TerritoryService {
 
     private func refutations(
         of documents: [CheckedDocument], unstored: (RecordID) -> UnstoredRecord?
-    ) throws(NodeError) -> [[Refutation]] {
+    ) throws(NodeError) -> [[ReferenceContradiction]] {
         let named = try documents.map(identities)
         let identities = Set(named.flatMap { $0.map(\.identity) })
         let known = try NodeError.translated(
             node.index.known(identities.sorted { ($0.high, $0.low) < ($1.high, $1.low) }))
-        var problems: [[Refutation]] = []
+        var problems: [[ReferenceContradiction]] = []
         for (document, references) in zip(documents, named) {
-            var found: [Refutation] = []
+            var found: [ReferenceContradiction] = []
             for (reference, identity) in references {
                 let isByNumber = PrintedNumbers.isNumber(reference.text)
-                func refutation(_ problem: Problem) -> Refutation {
+                func refutation(_ problem: Problem) -> ReferenceContradiction {
                     let isAdvice = tests(of: document, reference).contains { $0.code == problem.code && $0.isAdvice }
-                    return Refutation(problem, isByNumber: isByNumber, isAdvice: isAdvice)
+                    return ReferenceContradiction(problem, isByNumber: isByNumber, isAdvice: isAdvice)
                 }
                 if let record = unstored(identity) {
                     found += try refutations(of: document, reference, by: record.isCancelled ? nil : record.card).map(
@@ -71,7 +72,7 @@ extension TerritoryService {
     private func legacyCards(
         fitting reference: CheckedDocument.Reference, of document: CheckedDocument,
         unstored: (RecordID) -> UnstoredRecord?
-    ) throws(NodeError) -> [Refutation] {
+    ) throws(NodeError) -> [ReferenceContradiction] {
         let names = reference.names(inRegisters: senderRegister.sendersOfEarlierRegisters, from: document.sender)
         guard !names.isEmpty, document.edition.acceptsLegacyCards else { return [] }
         let identities = names.map { RecordID(name: $0) }
@@ -86,7 +87,7 @@ extension TerritoryService {
         var problem = document.edition.problem(Edition.legacyReferenceCode, path: path)
         let (message, list) = (problem.message, ": " + fitting.joined(separator: ", "))
         problem.message = Labels(en: message.en + list, kk: message.kk + list, ru: message.ru + list)
-        return [Refutation(problem, isAdvice: true)]
+        return [ReferenceContradiction(problem, isAdvice: true)]
     }
 
     /// Returns the references of a document with the ids of the records that they mean.

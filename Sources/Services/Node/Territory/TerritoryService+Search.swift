@@ -50,7 +50,7 @@ extension TerritoryService {
     {
         let (after, limit) = (try call.after(), min(try call.limit(), Limits.listLines))
         let day = FirstDocument(day: try call.day("day"))
-        let isShowable = try await node.showable()
+        let isShowable = try await node.replicatedEntryFilter()
         var list = RecordListAnswer(records: [], next: nil)
         var distant: Set<LogAddress> = []
         var last = after

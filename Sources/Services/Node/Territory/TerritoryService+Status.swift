@@ -65,7 +65,7 @@ extension TerritoryService {
 
     /// Returns the entries that do not open, among those that reads have met and the last ones of the log. A wrong key
     /// or a lost edition concerns the last entries first.
-    private func unread(last: EntryIndex) throws(NodeError) -> UnreadData {
+    private func unread(last: EntryIndex) throws(NodeError) -> UnreadableData {
         let newest = (0..<min(last, 16)).map { LogAddress(author: node.seat.author, index: last - $0) }
         let addresses = seenUnread.withLock { $0 }.union(newest + node.store.unindexed).sorted()
         return try NodeError.translated(node.blocks.census(of: addresses)).unread
@@ -117,9 +117,9 @@ extension TerritoryService {
     func asksLeader() async -> Bool { false }
 
     /// Does nothing: only the centre answers forwarded queries.
-    func onForwarded(_ answer: @escaping @Sendable (_ request: [UInt8], _ asker: Asker) async -> [UInt8]) {}
+    func onForwarded(_ answer: @escaping @Sendable (_ request: [UInt8], _ asker: ForwardingPeer) async -> [UInt8]) {}
 
-    func journal(_ filter: JournalFilter, caller: Caller) async throws(NodeError) -> [JournalAnswer] {
+    func journal(_ filter: AuditLogFilter, caller: Caller) async throws(NodeError) -> [JournalAnswer] {
         if !caller.reach.includesShard(of: node.seat.territory) { try caller.requireNation() }
         return try ownJournal.lines(filter).map(\.answer)
     }

@@ -94,7 +94,7 @@ final class TerritoryService: SignalledNode, DocumentService {
             addresses: CentreAddresses(
                 given: peer.map { $0.split(separator: ",").map(String.init) }, files.configuration,
                 in: files.directory, logger: logger),
-            faults: LineFaults(logger: logger), level: levelInForce,
+            faults: LinkFaults(logger: logger), level: levelInForce,
             reporting: NodeReporting(
                 files: files, certificate: own, backups: backups, refused: refusedCards, node: node),
             reseating: reseating,
@@ -118,7 +118,7 @@ final class TerritoryService: SignalledNode, DocumentService {
                 }
                 if let partnerLink { group.addTask { await partnerLink.run() } }
                 group.addTask { await self.reportWrongCodes() }
-                group.addTask(executorPreference: BlockingThread.erasures) { await self.tendErasures() }
+                group.addTask(executorPreference: BlockingThread.erasures) { await self.runErasures() }
                 group.addTask(executorPreference: BlockingThread.erasures) { await self.tendForms() }
                 group.addTask { await self.witness.run() }
                 group.addTask { await self.keepIndex() }
@@ -136,7 +136,7 @@ final class TerritoryService: SignalledNode, DocumentService {
         saveProceedings()
         refusedCards.save()
         await node.finish()
-        node.partnerLines.closeAll(reason: "the node stops")
+        node.partnerConnections.closeAll(reason: "the node stops")
         // Throws if a sync has failed since the node was asked to stop. The next start then reads from the disk.
         try await stopping.wait()
         forms.close()
@@ -164,7 +164,7 @@ final class TerritoryService: SignalledNode, DocumentService {
     }
 
     private func keepIndex() async {
-        let keeping = IndexKeeping(index: node.index, stopping: stopping) {
+        let keeping = IndexMaintenance(index: node.index, stopping: stopping) {
             // The list of proceedings reads a card again that could not be read here, and reports the reason.
             (try? self.openProceedings.work(self)) ?? false
         }
@@ -276,7 +276,7 @@ final class TerritoryService: SignalledNode, DocumentService {
 extension TerritoryService {
     var officers: any OfficerService { signIns }
 
-    var ownJournal: TerritoryJournal { TerritoryJournal(node: node, drafters: drafters) }
+    var ownJournal: TerritoryAuditLog { TerritoryAuditLog(node: node, drafters: drafters) }
 
     var witness: HeadWitness {
         HeadWitness(node: node, journal: ownJournal, files: files, own: own, level: levelInForce, logger: logger)

@@ -29,7 +29,7 @@ struct PromisesAreStored {
             guard durable.last >= match else {
                 throw Violation("promises are stored", "\(message.from) acknowledges \(match), stored \(durable.last)")
             }
-        case .heartbeatHeard:
+        case .heartbeatResponse:
             guard durable.hardState.term >= message.term else {
                 throw Violation("promises are stored", "\(message.from) speaks in \(message.term) before storing it")
             }

@@ -39,7 +39,7 @@ extension RestoreWorld {
     var lacksAuthority: Bool {
         get throws {
             let there = try centre.running
-            return try AuthorityFit(centre.law.authority, there.own.identity, there.files.keyring).olderData != nil
+            return try AuthorityMismatch(centre.law.authority, there.own.identity, there.files.keyring).olderData != nil
         }
     }
 
@@ -104,7 +104,9 @@ extension RestoreWorld {
         let count = try store.returnedActCount()
         guard count > centre.settledReturns, now % 500_000 == 0 else { return }
         let own = try X509File(der: centre.running.authority.certificate).key
-        var round = try ReturnRound(store: store, credentials: centre.running.parts.keys.credentials()) { $0 == own }
+        var round = try LostDecisionReplay(store: store, credentials: centre.running.parts.keys.credentials()) {
+            $0 == own
+        }
         var hasFailed = false
         while let step = try round.next() {
             let (lost, reason): (Decision, String?)

@@ -81,7 +81,7 @@ extension RestoreWorld {
         switch effect {
         case .dial(let pause): territory.dialAt = now + min(pause.lowerBound, 2_000) * 1000
         case .drawSeed: territory.inbox.append(.seed(try process.reseating.seed(for: process.parts.store)))
-        case .moveAside:
+        case .moveQuarantined:
             guard let moved = try process.parts.moving.next(after: process.role.state.last) else { return }
             territory.inbox.insert(moved, at: 0)
         case .probeSpace, .answered, .call: break
@@ -105,7 +105,8 @@ extension RestoreWorld {
         case .readDigest(let session, let index):
             if let digest = try store.digest(at: index) { territory.inbox.append(.digestRead(session, digest)) }
         case .readCopy(let read): territory.inbox.append(try store.read(read))
-        case .readTold(let session, let index): territory.inbox.append(.toldRead(session, try store.told(after: index)))
+        case .readReceivedNumbers(let session, let index):
+            territory.inbox.append(.receivedNumbersRead(session, try store.told(after: index)))
         case .close(let session, _): if territory.session == session { close(territory) }
         case .reseated(let answer): try process.reseating.reseat(answer, store)
         case .restartProcess: process.reseating.reopen()

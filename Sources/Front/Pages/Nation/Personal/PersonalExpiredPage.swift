@@ -2,7 +2,7 @@ import Contract
 import Law
 
 /// Records whose storage term has ended. Two officers destroy the data of those that need not stay.
-struct PersonalExpiredPage: LookPage {
+struct PersonalExpiredPage: AuditedReadPage {
     static let address = "personal/expired"
 
     let path = Self.address
@@ -19,20 +19,20 @@ struct PersonalExpiredPage: LookPage {
         return try await visit.node.ask(look, names: [:], query: query, body: nil)
     }
 
-    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: AuditedReadForm) throws(ContractError) -> HTML {
         let visit = form.visit
         let expired = try PersonalExpiredAnswer(json: kept.answer)
         let none = expired.terms > 0 ? Self.none : Self.noTerms
         let rows = expired.records.map { Self.row($0, visit) }
         let heads = [CommonWords.record, Self.until, PersonalWords.stateName]
-        let table = LookText.table(visit(Self.name), heads, rows, visit)
+        let table = AuditedReadText.table(visit(Self.name), heads, rows, visit)
         let mayDestroy =
             visit.may(.changePersonal) && expired.records.contains { $0.state == PersonalExpiredAnswer.Record.ready }
         let decision = DecisionForm.html("expired", [.init("destroy", Self.destroy)], kept, form) { own in
             own.row("act", PersonalWords.act, hint: ActRows.nameless)
         }
         let further: HTML = """
-            \(LookForm.hidden("after", expired.next ?? ""))\(LookForm.sameReasons(kept))\
+            \(AuditedReadForm.hidden("after", expired.next ?? ""))\(AuditedReadForm.sameReasons(kept))\
             <button class="button">\(visit(Self.further))</button>
             """
         return """

@@ -19,7 +19,7 @@ struct PersonalPersons {
 
     var html: HTML {
         guard !persons.isEmpty else { return "" }
-        let words = LookWords(visit)
+        let words = AuditedReadWords(visit)
         let rows: [HTML] = persons.map { one in
             let accounts = one.accounts.map { words.entry($0.state, of: $0.type) }
             let perhaps = "\(visit(FactWords.perhaps)): \(one.perhaps.joined(separator: ", "))"
@@ -42,19 +42,19 @@ struct PersonalPersons {
         return """
             <section class="panel"><h2>\(visit(Self.name))</h2>\(choose, if: mustChoose)\
             \(search, if: !searches.isEmpty)\(undecided, if: persons.contains { !$0.perhaps.isEmpty })\
-            \(LookText.table(visit(Self.name), heads, rows, visit))</section>
+            \(AuditedReadText.table(visit(Self.name), heads, rows, visit))</section>
             """
     }
 
     /// Returns a button that asks again for one person alone, with the same reasons.
     private func choice(of person: PersonalPlanAnswer.Person) -> HTML {
         guard let kept else { return .empty }
-        let fields: [HTML] = Self.numbers.map { LookForm.hidden($0, kept.field($0)) }
+        let fields: [HTML] = Self.numbers.map { AuditedReadForm.hidden($0, kept.field($0)) }
         let content: HTML = """
-            \(fields)\(LookForm.hidden("subject", person.subject))\(LookForm.sameReasons(kept))\
+            \(fields)\(AuditedReadForm.hidden("subject", person.subject))\(AuditedReadForm.sameReasons(kept))\
             <button class="button">\(visit(Self.choose))</button>
             """
-        return visit.form(to: LookText.path(visit), content)
+        return visit.form(to: AuditedReadText.path(visit), content)
     }
 
     private static let name = Labels(en: "Whose data", kk: "Кімнің деректері", ru: "Чьи данные")

@@ -9,7 +9,7 @@ enum PersonalWords {
             let name = states[matter.state].map { visit($0) } ?? matter.state
             let follows = matter.follows.map { ". \(visit(later)) № \($0)" } ?? ""
             let last = matter.state == "released" ? nil : matter.until
-            return name + (last.map { " " + visit(until) + " " + LookWords(visit).day($0) } ?? "") + follows
+            return name + (last.map { " " + visit(until) + " " + AuditedReadWords(visit).day($0) } ?? "") + follows
         }
         let unknown = matter.areNewCardsUnknown ? ". " + visit(newCardsUnknown) : ""
         let remarks = unknown + (matter.areLooksLeft ? ". " + visit(looksLeft) : "")
@@ -113,8 +113,8 @@ enum PersonalWords {
     static func whose(_ data: (name: String, value: String), basis: String, _ visit: Visit) -> HTML {
         guard visit.may(.planPersonal) else { return "" }
         let content: HTML = """
-            \(LookForm.hidden(data.name, data.value))\(LookForm.hidden("basis", basis))\
-            \(LookForm.hidden("purpose", visit(check)))\
+            \(AuditedReadForm.hidden(data.name, data.value))\(AuditedReadForm.hidden("basis", basis))\
+            \(AuditedReadForm.hidden("purpose", visit(check)))\
             <p class="take"><button class="button">\(visit(show))</button></p>
             """
         return visit.form(to: RestrictionPage.address, content)
@@ -179,7 +179,7 @@ enum PersonalWords {
 
 /// Act of an officer in a form: its number and its basis. Acts stay readable for ever, so they name nobody.
 enum ActRows {
-    static func html(_ form: LookForm) -> HTML {
+    static func html(_ form: AuditedReadForm) -> HTML {
         """
         \(form.row("act", PersonalWords.act, width: "w-m", hint: nameless))\
         \(form.row("basis", basis, width: "w-n", hint: nameless))
@@ -190,14 +190,14 @@ enum ActRows {
     static func act(_ visit: Visit) throws(ProblemAnswer) -> ActFields {
         let number = visit.field("act")
         guard !number.isEmpty else { throw missing("act", noAct) }
-        guard !visit.field("basis").isEmpty else { throw missing("basis", LookForm.noBasis) }
+        guard !visit.field("basis").isEmpty else { throw missing("basis", AuditedReadForm.noBasis) }
         return ActFields(number: number, date: visit.today.text, basis: visit.field("basis"))
     }
 
     /// Returns the day in a field as it is written in requests; nil if the field is empty.
     static func day(_ name: String, _ visit: Visit) throws(ProblemAnswer) -> String? {
         guard !visit.field(name).isEmpty else { return nil }
-        guard let day = Day(written: visit.field(name)) else { throw missing(name, LookWords.wrongDay) }
+        guard let day = Day(written: visit.field(name)) else { throw missing(name, AuditedReadWords.wrongDay) }
         return day.text
     }
 

@@ -5,14 +5,14 @@ import Law
 struct RestrictionForm {
     let plan: PersonalPlanAnswer
     let kept: KeptAnswers.Kept
-    let form: LookForm
+    let form: AuditedReadForm
 
     static let hold = "hold"
     /// Name of the only part of the answer that officers decide about.
     private static let part = "data"
 
     private var visit: Visit { form.visit }
-    private var words: LookWords { LookWords(visit) }
+    private var words: AuditedReadWords { AuditedReadWords(visit) }
     private var isRefused: Bool { form.id == DecisionForm.id(of: Self.part) }
     private var mayBlock: Bool { visit.may(.changePersonal) }
 
@@ -40,10 +40,10 @@ struct RestrictionForm {
         // The acts on a matter are on its page.
         guard mayBlock || visit.may(.holdPersonal), kept.field("matter").isEmpty else { return parts }
         let content: HTML = """
-            \(LookForm.hidden("answer", kept.key))\(LookForm.hidden("part", Self.part))\
-            \(LookForm.hidden("decision", mayBlock ? "block" : Self.hold))\(parts)\(act)
+            \(AuditedReadForm.hidden("answer", kept.key))\(AuditedReadForm.hidden("part", Self.part))\
+            \(AuditedReadForm.hidden("decision", mayBlock ? "block" : Self.hold))\(parts)\(act)
             """
-        return visit.form(to: LookText.path(visit), content)
+        return visit.form(to: AuditedReadText.path(visit), content)
     }
 
     // MARK: Records
@@ -69,7 +69,7 @@ struct RestrictionForm {
                 """
         }
         let heads = [Self.take, CommonWords.record, CommonWords.card, CommonWords.territory, Self.hidden]
-        return LookText.table(visit(PersonalWords.records), heads, rows, visit)
+        return AuditedReadText.table(visit(PersonalWords.records), heads, rows, visit)
     }
 
     /// Returns a box with a name for screen readers. After a refusal it is as the officer left it.

@@ -2,7 +2,7 @@ import Contract
 import Law
 
 /// Search for the data of a person, to block them or to bar their destruction.
-struct RestrictionPage: LookPage {
+struct RestrictionPage: AuditedReadPage {
     static let address = "personal/new"
 
     let path = Self.address
@@ -13,7 +13,7 @@ struct RestrictionPage: LookPage {
 
     func intro(_ visit: Visit) -> HTML { "\(visit(Self.meaning))" }
 
-    func fields(_ form: LookForm) -> HTML {
+    func fields(_ form: AuditedReadForm) -> HTML {
         let digits: HTML = " inputmode=\"numeric\" data-kind="
         return """
             \(form.row("iin", PersonPage.iin, isOptional: true, more: digits + "\"iin\""))\
@@ -22,17 +22,17 @@ struct RestrictionPage: LookPage {
             """
     }
 
-    func problems(_ visit: Visit) -> [LookProblem] {
+    func problems(_ visit: Visit) -> [AuditedReadProblem] {
         let (iin, bin) = (visit.field("iin"), visit.field("bin"))
-        var problems: [LookProblem] = []
+        var problems: [AuditedReadProblem] = []
         if iin.isEmpty, bin.isEmpty, visit.field("records").isEmpty, visit.field("matter").isEmpty {
-            problems.append(LookProblem("iin", visit(Self.nothing)))
+            problems.append(AuditedReadProblem("iin", visit(Self.nothing)))
         }
         if !iin.isEmpty, Identification.number(reading: iin, isOfEntity: false) == nil {
-            problems.append(LookProblem("iin", visit(PersonPage.wrongNumber)))
+            problems.append(AuditedReadProblem("iin", visit(PersonPage.wrongNumber)))
         }
         if !bin.isEmpty, Identification.number(reading: bin, isOfEntity: true) == nil {
-            problems.append(LookProblem("bin", visit(PersonPage.wrongNumber)))
+            problems.append(AuditedReadProblem("bin", visit(PersonPage.wrongNumber)))
         }
         return problems
     }
@@ -54,7 +54,7 @@ struct RestrictionPage: LookPage {
         text.split { $0.isWhitespace || $0 == "," || $0 == ";" }.map(String.init)
     }
 
-    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: AuditedReadForm) throws(ContractError) -> HTML {
         let plan = try PersonalPlanAnswer(json: kept.answer)
         let visit = form.visit
         let warning: HTML = "<p class=\"remark warn\">\(visit(Self.unread))</p>"
@@ -86,7 +86,7 @@ struct RestrictionPage: LookPage {
         }
         guard !visit.field("ground").isEmpty else { throw ActRows.missing("ground", Self.noGround) }
         let until = Day(written: visit.field("until"))
-        if isHold, until == nil { throw ActRows.missing("until", LookWords.wrongDay) }
+        if isHold, until == nil { throw ActRows.missing("until", AuditedReadWords.wrongDay) }
         let request = PersonalChangeRequest(
             verb: isHold ? "hold" : "block", iin: Self.number("iin", kept.field),
             bin: Self.number("bin", kept.field), subject: UInt64(kept.field("subject")), records: records,

@@ -71,8 +71,8 @@ extension Replica {
     func isPlanted(_ bug: PlantedBug) -> Bool { planted == bug }
 
     /// Returns true if a planted bug releases this message before its write.
-    func broken(_ deed: Promise.Deed) -> Bool {
-        guard case .send(let message) = deed else { return false }
+    func broken(_ action: DeferredEffect.Action) -> Bool {
+        guard case .send(let message) = action else { return false }
         switch message.body {
         case .vote: return isPlanted(.voteToldBeforeStored)
         case .appended: return isPlanted(.appendAcknowledgedBeforeStored)

@@ -1,0 +1,105 @@
+import Accounts
+import Law
+import Records
+import Storage
+import Vault
+
+/// Keeps the findings up to date that rest on a whole matter, or on all cards about a person.
+extension NationalRuleEvaluator {
+    /// Notes the tests that ask whom a card means in a matter whose entries have been derived.
+    ///
+    /// - Parameters:
+    ///   - scope: the scope, with its number in clear if the caller knows it.
+    ///   - hasOthers: false if the scope has always had one person, so that no decision can mean another.
+    func noteTestsOfMatter(_ scope: AccountScope, events: [AccountEvent], hasOthers: Bool) throws {
+        guard let tests = law.meaningTests[scope.type] else { return }
+        if scope.key.hasPrefix("#"), WrittenNumbers.isNumber(scope.key) {
+            // A search has no event in its case, so only the index leads to it.
+            let remarks = Dictionary(grouping: tests.filter(\.isShownBeside)) { $0.kind + "." + ($0.meant?.path ?? "") }
+            for (domain, tests) in remarks {
+                let found = try apply.values(of: store.blind.token(domain, String(scope.key.dropFirst())))
+                for anchor in found.sorted().prefix(CentreLimits.awaitingRecords) { note(tests, of: Int64(anchor)) }
+            }
+        }
+        guard hasOthers else { return }
+        let matter = apply.matters()
+        for person in matter.strangers(in: events).prefix(CentreLimits.awaitingRecords) {
+            for anchor in try matter.records(about: person, in: apply.sealed(scope)) {
+                let kind = try apply.standing(anchor)?.kind
+                note(tests.filter { $0.kind == kind }, of: anchor)
+            }
+        }
+    }
+
+    /// Notes the tests of searches for the persons of a card that states their whereabouts, or did so before.
+    func noteTestsOfSearches(
+        affectedBy record: DescribedRecord, subjects: [UInt16: SubjectNumber], previous: DescribedRecord?
+    ) throws {
+        let (tests, sources) = record.judgingEdition.nationPlan(of: record.kind.code).whereabouts
+        guard !sources.isEmpty else { return }
+        let context = ConditionContext(edition: record.judgingEdition, received: today)
+        let states = [record, previous].contains { card in
+            card.map { card in sources.contains { $0.whereabouts(in: NationRecord(card), context) != nil } } ?? false
+        }
+        guard states else { return }
+        for subject in try apply.compared(Set(subjects.values)) {
+            for (anchor, kind) in try searches(about: subject) {
+                note(tests.filter { $0.kind == kind }, of: anchor)
+            }
+        }
+    }
+
+    /// Returns the cards of the newest searches for a subject, as many as a national rule sees.
+    func searches(about subject: SubjectNumber) throws -> ArraySlice<(anchor: Int64, kind: String)> {
+        try apply.kindsOfRecords(ofSought: subject).filter { law.searchKinds.contains($0.kind) }
+            .suffix(CentreLimits.nationRecords)
+    }
+
+    /// Notes the tests that a card explained until it was corrected or cancelled. No finding waits for such a card.
+    func noteTestsExplainedBefore(by previous: DescribedRecord) throws {
+        guard law.catalogue.level >= 5 else { return }
+        let edition = previous.judgingEdition
+        for test in edition.nationPlan(of: previous.kind.code).presenceExplained {
+            for sharing in test.explanations where sharing.kind == previous.kind.code {
+                guard let text = previous.values.text(sharing.key.other),
+                    let path = edition.kind(test.kind)?.field(sharing.key.own)?.path
+                else { continue }
+                let found = try apply.values(of: store.blind.token(test.kind + "." + path, text))
+                for anchor in found.sorted().prefix(CentreLimits.awaitingRecords) { note([test], of: Int64(anchor)) }
+            }
+        }
+    }
+
+    private func note(_ tests: [NationalTest], of anchor: Int64) {
+        for test in tests {
+            apply.judging.again.insert(PendingRuleChecks.Key(anchor: anchor, code: test.code, path: test.path))
+        }
+    }
+
+    /// Schedules the tests of a finding for the day after the custody on which it rests. No card reports that day.
+    func scheduleEnd(
+        of tests: [NationalTest], about record: NationRecord, anchor: Int64, edition: Edition,
+        in view: NationalRecordView
+    ) throws {
+        let context = ConditionContext(edition: edition, received: today)
+        for test in tests {
+            guard let last = test.sighting?.whereabouts(of: record, in: view, context)?.until else { continue }
+            try DueRows(statements: statements)
+                .insert(PendingRuleChecks.Key(anchor: anchor, code: test.code, path: test.path), on: last)
+        }
+        if let failure = view.failure { throw failure }
+    }
+
+    /// Withdraws the findings of tests that a new level or edition has dropped. Nothing else would judge them again.
+    func withdrawFindingsWithoutTest(of came: PendingRuleChecks.Came, anchor: Int64) throws {
+        guard law.catalogue.level >= 5 else { return }
+        let plan = came.edition.nationPlan(of: came.record.kind)
+        for open in try openFindings(of: anchor) where law.testedCodes.contains(open.finding.code) {
+            let (code, path) = (open.finding.code, open.finding.path)
+            guard came.edition.rule(code)?.scope ?? .nation == .nation,
+                !(plan.presence + plan.absence).contains(where: { $0.code == code && $0.path == path })
+            else { continue }
+            try withdraw(open, of: anchor, isTold: true)
+        }
+    }
+}

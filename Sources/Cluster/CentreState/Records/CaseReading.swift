@@ -1,0 +1,191 @@
+import Accounts
+import Law
+import Records
+import Storage
+
+/// Derives register entries from stored events. From level 5 on, a decision also applies to the matching person in its
+/// case (`CasePersons`).
+///
+/// Only the case's cards and officials' identity decisions are used, so no other card can change the match.
+struct CaseReading {
+    let reading: CentreReading
+    let law: CentreLaw
+    let preparer: () -> CentrePreparer
+    /// Set of the tables with the events.
+    var set: TableSet = .present
+    /// Set of the tables with the subjects.
+    var personSet: TableSet = .present
+
+    var connection: Connection { reading.connection }
+
+    /// A person whom decisions name, with the other persons whom they mean.
+    typealias Reach = (person: SubjectNumber, meaning: CasePersons.Meaning)
+
+    /// Returns the entries of a scope.
+    ///
+    /// - Parameter events: all events of the scope, as its table has them.
+    func entries(of events: [AccountEvent]) throws -> [AccountEntry] {
+        guard let type = type(of: events) else { return [] }
+        var all = events
+        for case (let stranger, .persons(let persons)) in try reaches(of: events) {
+            let own = events.filter { $0.concerns == .subject(stranger) && !$0.isCancelled }
+            all += persons.flatMap { person in own.map { $0.reaching(person) } }
+        }
+        return try entriesByTerritory(of: all, type: type)
+    }
+
+    /// Returns whom the decisions of a scope mean beside their own persons.
+    func reaches(of events: [AccountEvent]) throws -> [Reach] {
+        guard law.reachesMeantPersons, events.count > 1, let scope = events.first?.scope else { return [] }
+        let strangers = self.strangers(in: events, withCandidates: true)
+        guard !strangers.isEmpty, try isOneMatter(scope) else { return [] }
+        let matter = try persons(of: scope)
+        var facts = Facts(matter: self, scope: scope)
+        return try strangers.map { person in
+            if let kept = try keptMeaning(of: person, in: events) { return (person, kept) }
+            return (person, try matter.meaning(of: person, type: scope.type) { try facts.of($0) })
+        }
+    }
+
+    /// Returns the persons of decisions whom no card of the inquiry or the search names in the scope.
+    func strangers(in events: [AccountEvent], withCandidates: Bool = false) -> [SubjectNumber] {
+        guard let type = type(of: events) else { return [] }
+        var own = CasePersons()
+        own.add(events, type: type)
+        return own.strangers(in: events, type: type.code)
+            .filter { !withCandidates || !own.candidates(for: $0, type: type.code).isEmpty }
+    }
+
+    /// Returns whom the subject of a card means in a scope. The card need not have an event there.
+    func meaning(of subject: SubjectNumber, person: SubjectNumber, in scope: AccountScope) throws
+        -> CasePersons.Meaning
+    {
+        let events = try events(of: scope)
+        guard let type = type(of: events) else { return .nobody }
+        var own = CasePersons()
+        own.add(events, type: type)
+        if own.candidates(for: person, type: scope.type).isEmpty { return .nobody }
+        if let kept = try keptMeaning(of: person, in: events) { return kept }
+        var facts = Facts(matter: self, scope: scope, asking: (person, subject))
+        return try persons(of: scope).meaning(of: person, type: scope.type) { try facts.of($0) }
+    }
+
+    func events(of scope: AccountScope) throws -> [AccountEvent] {
+        try AccountRows(connection).events(of: scope, connection.statement(CentreSQL.selectEvents.text(in: set)))
+    }
+
+    /// Returns the other account types of a matter on which a decision can mean another person.
+    func crowdedTypes(beside scope: AccountScope) throws -> [String] {
+        let others = types(of: scope).filter { $0 != scope.type }
+        guard !others.isEmpty else { return [] }
+        let select = try connection.statement(
+            """
+            SELECT MIN(subject) < MAX(subject) AND MAX(effect = ?3) FROM \(set.name("account_event"))
+            WHERE type = ?1 AND scope = ?2 AND subject > 0 AND cancelled = 0
+            """)
+        return try others.filter { type in
+            defer { select.reset() }
+            select.bind(type, scope.key, Int64(AccountEvent.Effect.open.rawValue))
+            return try select.next() && select.optionalInteger(0) == 1
+        }
+    }
+
+    /// Returns the records that have an event about a person in a scope, ascending.
+    func records(about person: SubjectNumber, in scope: AccountScope) throws -> [Int64] {
+        try connection.rows(
+            """
+            SELECT DISTINCT record FROM \(set.name("account_event"))
+            WHERE type = ? AND scope = ? AND subject = ? AND cancelled = 0 ORDER BY record
+            """, scope.type, scope.key, Int64(person.number)
+        ) { $0.integer(0) }
+    }
+
+    private func type(of events: [AccountEvent]) -> AccountType? {
+        events.min { $0.day < $1.day }.flatMap { law.rules.type($0.scope.type, on: $0.day) }
+    }
+
+    func types(of scope: AccountScope) -> [String] { scope.isOfRecord ? [scope.type] : law.caseTypes }
+
+    private func persons(of scope: AccountScope) throws -> CasePersons {
+        var persons = CasePersons()
+        for code in types(of: scope) {
+            let events = try events(of: AccountScope(type: code, key: scope.key))
+            if let type = type(of: events) { persons.add(events, type: type) }
+        }
+        return persons
+    }
+
+    /// Returns false for a text without a digit, such as `б/н`, which many cases have in place of a number. Tables have
+    /// only its token, so a card must be read.
+    private func isOneMatter(_ scope: AccountScope) throws -> Bool {
+        if scope.isOfRecord { return true }
+        let first = try connection.row(
+            "SELECT record FROM \(set.name("account_event")) WHERE type = ? AND scope = ? AND cancelled = 0 LIMIT 1",
+            scope.type, scope.key
+        ) { $0.integer(0) }
+        guard let stored = try first.flatMap(reading.record), let record = try reading.describe(stored, preparer())
+        else { return false }
+        return record.claims.contains {
+            $0.scope.type == scope.type && WrittenNumbers.isNumber($0.scope.key)
+                && $0.scope.sealed(by: reading.store.blind) == scope
+        }
+    }
+
+    /// Reads what the cards of a matter state about its persons, once for each person.
+    private struct Facts {
+        let matter: CaseReading
+        let scope: AccountScope
+        /// A person with the subject of a further card.
+        var asking: (person: SubjectNumber, subject: SubjectNumber)?
+        var known: [SubjectNumber: PersonGroup] = [:]
+
+        mutating func of(_ person: SubjectNumber) throws -> PersonGroup {
+            if let group = known[person] { return group }
+            var subjects = Set(asking.flatMap { $0.person == person ? [$0.subject] : nil } ?? [])
+            for type in matter.types(of: scope) {
+                subjects.formUnion(try matter.subjects(of: person, in: AccountScope(type: type, key: scope.key)))
+            }
+            let rows = SubjectRows(
+                connection: matter.connection, set: matter.personSet, blind: matter.reading.store.blind
+            ) { _ in [] }
+            // The days of other cards would make the result depend on cards outside the matter.
+            let group = PersonGroup(
+                try subjects.sorted().compactMap(rows.known).map {
+                    KnownSubject(number: $0.number, said: $0.said, others: $0.others)
+                })
+            known[person] = group
+            return group
+        }
+    }
+
+    func subjects(of person: SubjectNumber, in scope: AccountScope) throws -> [SubjectNumber] {
+        try connection.rows(
+            """
+            SELECT DISTINCT party.subject FROM \(set.name("account_event")) AS event
+            CROSS JOIN \(personSet.name("party")) AS party ON party.record = event.record
+            CROSS JOIN \(personSet.name("subject")) AS own ON own.number = party.subject AND own.person = event.subject
+            WHERE event.type = ? AND event.scope = ? AND event.subject = ? AND event.cancelled = 0
+            """, scope.type, scope.key, Int64(person.number)
+        ) { SubjectNumber(UInt64($0.integer(0))) }
+    }
+}
+
+extension AccountScope {
+    /// True for the scope of one record, false for that of a number.
+    var isOfRecord: Bool { key.hasPrefix("=") }
+}
+
+extension CentreApply {
+    func matters(in set: TableSet = .present) -> CaseReading {
+        CaseReading(reading: reading, law: law, preparer: { self.preparer }, set: set, personSet: persons().set)
+    }
+}
+
+extension CentreStore {
+    /// Reads the matters of the last committed transaction.
+    func matters(_ connection: Connection) -> CaseReading {
+        CaseReading(reading: CentreReading(store: self, connection: connection), law: law) {
+            self.preparer(salts: AuthorSalts())
+        }
+    }
+}

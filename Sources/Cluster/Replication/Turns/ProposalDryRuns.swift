@@ -1,0 +1,57 @@
+import CentreState
+import Contract
+import Dispatch
+import NodeBase
+import Roles
+import Storage
+import Synchronization
+
+/// Dry-runs administrative operations before they are proposed (`CentreStore.failure(of:wallMilliseconds:)`).
+///
+/// Callers are serialised from the dry run until the outcome, because two operations that succeed separately can fail
+/// together.
+final class ProposalDryRuns: Sendable {
+    private let store: CentreStore
+    /// Reply that the last caller gives when its operations have their outcomes.
+    private let last = Mutex<Reply<Bool>?>(nil)
+    /// A dry run waits for the applier's transaction, so it needs a thread that may block.
+    private let queue = DispatchQueue(label: "esep.centre.trials", qos: .userInitiated)
+
+    init(store: CentreStore) {
+        self.store = store
+    }
+
+    /// Dry-runs the operations, and then calls `commit`. Throws if they cannot be applied.
+    func commitIfApplicable(
+        _ acts: [OwnAct], _ commit: () async -> [OwnOutcome]
+    ) async throws(NodeError) -> [OwnOutcome] {
+        let own = Reply<Bool>()
+        defer { own.give(true) }
+        let earlier = last.withLock { last in
+            defer { last = own }
+            return last
+        }
+        _ = await earlier?.value()
+        switch await failure(of: acts) {
+        case .success(nil): return await commit()
+        case .success(let reason?):
+            throw NodeError(
+                .refused, "The centre has tried this act and cannot apply it: \(reason). Nothing was changed.",
+                remedy: "Correct what the reason names, or send the file of `esep node report` to the maintainers.")
+        case .failure(.full): throw NodeError(Unavailability.diskFull)
+        case .failure(let error): throw NodeError(error)
+        }
+    }
+
+    private func failure(of acts: [OwnAct]) async -> Result<String?, StorageError> {
+        let reply = Reply<Result<String?, StorageError>>()
+        queue.async { [store] in
+            do throws(StorageError) {
+                reply.give(.success(try store.failure(of: acts, wallMilliseconds: SystemClock.wallMilliseconds)))
+            } catch {
+                reply.give(.failure(error))
+            }
+        }
+        return await reply.value()
+    }
+}

@@ -1,0 +1,81 @@
+package import Records
+import Roles
+import Wire
+
+/// Identifiers of a record's entries that survive a move to another log (design, "Merge").
+///
+/// A dot contains its entry's address. If that entry is moved, only the entries that move with it can be rewritten. An
+/// amendment in a partner's log is unchanged, and another branch of the old log can have an entry at that address. A
+/// correction therefore also identifies each replaced value by its entry's timestamp and document id. This identifier
+/// is encoded as an address, which older versions treat as an entry that has not arrived.
+package struct StableEntryNames: Sendable {
+    private var names: [LogAddress: LogAddress] = [:]
+    private var addresses: [LogAddress: [LogAddress]] = [:]
+
+    /// Author in every name. No log has this number.
+    fileprivate static let author = AuthorNumber(1 << 23 - 1)
+
+    /// Makes the names of a record without entries.
+    package init() {}
+
+    package init(_ documents: [some OpenedDocument]) {
+        for document in documents { insert(document) }
+    }
+
+    package mutating func insert(_ document: some OpenedDocument) {
+        let bits = (document.stamp.bits &* 0x9E37_79B9_7F4A_7C15) ^ document.entry.identity.high
+        let name = LogAddress(author: Self.author, index: max(1, bits >> 24))
+        names[document.at] = name
+        addresses[name, default: []].append(document.at)
+    }
+
+    /// Returns the writes with the names of the values that they replace, after the dots.
+    package func added(to writes: [Write]) -> [Write] {
+        writes.map { write in
+            let named = write.replaces.compactMap { dot in names[dot.at].map { Dot(at: $0, place: dot.place) } }
+            guard named.count == write.replaces.count, 2 * named.count <= Limits.replacedDots else { return write }
+            var write = write
+            write.replaces += Set(named).sorted()
+            return write
+        }
+    }
+
+    /// Returns the writes with the present dots of the values that they replace. Two nodes can both have moved an
+    /// entry. A territory then has it twice, and the centre only at the address that arrived first.
+    package func resolved(_ writes: [Write]) -> [Write] {
+        writes.map { write in
+            let lasting = write.replaces.filter { $0.at.author == Self.author }
+            let dots = (lasting.isEmpty ? write.replaces : lasting).flatMap { dot -> [Dot] in
+                guard let name = lasting.isEmpty ? names[dot.at] : dot.at else { return [dot] }
+                return addresses[name, default: []].map { Dot(at: $0, place: dot.place) }
+            }
+            var write = write
+            write.replaces = Set(dots).sorted()
+            return write
+        }
+    }
+}
+
+extension Array where Element: OpenedDocument {
+    /// The documents of one record, with dots that name the present addresses of its entries. They must not be stored
+    /// or resolved again with further documents, because the names of entries that have not arrived are left out.
+    package var resolvingNames: [Element] {
+        func hasName(_ writes: [Write]) -> Bool {
+            writes.contains { $0.replaces.last?.at.author == StableEntryNames.author }
+        }
+        guard
+            contains(where: { hasName($0.entry.writes) || $0.opened.contains { hasName($0.writes) } })
+                || count > 2 && Set(map(\.stamp)).count < count
+        else { return self }
+        let names = StableEntryNames(self)
+        return map { document in
+            guard !document.entry.act.opens else { return document }
+            var document = document
+            document.entry.writes = names.resolved(document.entry.writes)
+            for place in document.opened.indices {
+                document.opened[place].writes = names.resolved(document.opened[place].writes)
+            }
+            return document
+        }
+    }
+}
