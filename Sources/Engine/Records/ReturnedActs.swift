@@ -1,5 +1,5 @@
-/// Replays personal-data orders that a recovered centre has lost, and that territories resend (design, "Centre
-/// behind").
+/// Replays personal-data orders that a recovered centre has lost, and that territories resend
+/// (design, "Centre behind").
 ///
 /// The centre reissues them in their original sequence. Officers may have opened other restriction cases since, so a
 /// case can get another number.
