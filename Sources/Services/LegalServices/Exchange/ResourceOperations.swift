@@ -77,7 +77,9 @@ package struct ResourceOperations: Sendable {
         else {
             return false
         }
-        return !found.state.isForked && found.state.state.code == "LISTED"
+        // The first state is the listing. An edition can add others, such as a suspension.
+        let state = found.state.state
+        return !found.state.isForked && state.isClosed && state == found.state.proceeding.states.first
     }
 
     private func connection(of request: ResourceConnectRequest) throws(NodeError) -> ResourceConnection {
