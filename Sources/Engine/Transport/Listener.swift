@@ -48,7 +48,7 @@ package final class Listener: Sendable {
 
     /// Opens a port and accepts connections.
     ///
-    /// - Parameter onRefusal: called for each failed connection with the peer's address and the reason.
+    /// - Parameter onRefusal: called for each failed connection with the peer's IP address and the reason.
     package static func bind(
         host: String, port: Int, identity: Identity, configuration: Configuration = Configuration(),
         onRefusal: @escaping @Sendable (_ address: String, _ reason: TransportError) -> Void = { _, _ in }
@@ -64,7 +64,7 @@ package final class Listener: Sendable {
             .serverChannelOption(.backlog, value: 128)
             .childChannelOption(.tcpOption(.tcp_nodelay), value: 1)
             .childChannelInitializer { channel in
-                let address = channel.remoteAddress.map { "\($0)" } ?? "unknown"
+                let address = channel.remoteAddress?.ipAddress ?? "unknown"
                 return channel.eventLoop.makeCompletedFuture {
                     let traffic = NIOLockedValueBox(Traffic())
                     guard let place = Self.place(for: channel, traffic, state, configuration) else {

@@ -117,7 +117,7 @@ package struct CentreMember {
                 host: host, port: port, identity: own.identity, configuration: configuration
             ) { address, reason in
                 // Refusals are counted by machine, because each connection comes from another port.
-                peers.refuse(from: HostAndPort.parse(address)?.host ?? address, "\(reason)")
+                peers.refuse(from: address, "\(reason)")
             }
         } catch {
             throw NodeError(

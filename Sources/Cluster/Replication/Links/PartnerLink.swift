@@ -85,7 +85,7 @@ package final class PartnerLink: Sendable {
                 let (host, port) = try Self.parts(of: address)
                 let listener = try await Listener.bind(
                     host: host, port: port, identity: certificate.identity, configuration: configuration
-                ) { [refusals] remote, reason in refusals.note(HostAndPort.parse(remote)?.host ?? remote, "\(reason)") }
+                ) { [refusals] remote, reason in refusals.note(remote, "\(reason)") }
                 portFault.withLock { $0 = nil }
                 await serve(listener)
             } catch {
