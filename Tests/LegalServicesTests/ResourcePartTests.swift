@@ -44,8 +44,26 @@ struct ResourcePartTests {
         var party = PartyIdentity(slot: 1, isEntity: false)
         (party.iin, party.name) = ("850707100017", .init(surname: "Ospanov", name: "Erlan", patronymic: ""))
         let person = AskedPerson(party: party)
-        #expect(person.identifiers(confirmed: [.number]).line == #"{"iin":"850707100017"}"#)
-        #expect(person.identifiers(confirmed: [.number, .surname])["surname"] == .string("Ospanov"))
+        var card = party
+        card.name = nil
+        #expect(person.identifiers(confirmedBy: [card]).line == #"{"iin":"850707100017"}"#)
+        #expect(person.identifiers(confirmedBy: [party])["surname"] == .string("Ospanov"))
+    }
+
+    @Test func theIINOfAKnownPersonComesFromTheCards() {
+        var named = PartyIdentity(slot: 1, isEntity: false)
+        (named.birthDay, named.name) = (Day(text: "1985-07-07"), .init(surname: "Green", name: "Tom", patronymic: ""))
+        var numbered = named
+        numbered.iin = "850707100017"
+        let sent = AskedPerson(party: numbered).identifiers(confirmedBy: [named])
+        #expect(sent.line == #"{"surname":"Green","name":"Tom","birth_date":"1985-07-07"}"#)
+        #expect(AskedPerson(party: named).identifiers(confirmedBy: [numbered])["iin"] == .string("850707100017"))
+    }
+
+    @Test(arguments: [13, 14, 28]) func aDeepResponseCannotMakeOursUnreadable(levels: Int) {
+        let value = String(repeating: "[", count: levels) + String(repeating: "]", count: levels)
+        let read = part(#"{"request":"7","status":"found","records":[{"a":\#(value)}]}"#)
+        #expect(read.failure == (levels > 13 ? .invalidResponse : nil))
     }
 
     @Test(arguments: [

@@ -17,6 +17,10 @@ MAX_REQUEST_BYTES = 16_384
 MAX_ROWS = 10_000
 
 
+def fold(text: object) -> str:
+    return str(text).strip().casefold()
+
+
 def find(database: Path, table: str, person: dict[str, str]) -> list[dict[str, Any]]:
     """Returns the rows with the person's IIN, or without an IIN those with the name and birth date."""
     condition = "iin = :iin" if "iin" in person else (
@@ -24,11 +28,14 @@ def find(database: Path, table: str, person: dict[str, str]) -> list[dict[str, A
     quoted = table.replace('"', '""')
     with closing(sqlite3.connect(f"{database.resolve().as_uri()}?mode=ro", uri=True)) as connection:
         connection.row_factory = sqlite3.Row
-        connection.create_function("fold", 1, lambda text: str(text).strip().casefold())
+        connection.create_function("fold", 1, fold)
         rows = connection.execute(f'SELECT * FROM "{quoted}" WHERE {condition}', person).fetchmany(MAX_ROWS + 1)
     if len(rows) > MAX_ROWS:
         raise ValueError("too many rows")
-    return [dict(row) for row in rows]
+    records = [dict(row) for row in rows]
+    if "iin" in person or "patronymic" not in person:
+        return records
+    return [one for one in records if fold(one.get("patronymic") or "") in ("", fold(person["patronymic"]))]
 
 
 class Handler(BaseHTTPRequestHandler):

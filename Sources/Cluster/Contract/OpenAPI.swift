@@ -101,7 +101,7 @@ package enum OpenAPI {
         case "kind": "A card kind, such as CR-1."
         case "approval": "The number of a request that needs a second officer."
         case "form": "A form, such as 1-M."
-        case "code": "A sender's code, as in sender_subject of its documents."
+        case "code": "A sender's code, as in sender_subject of its documents; or a resource's code."
         default: "A register type, such as 3."
         }
     }

@@ -23,7 +23,16 @@ package enum Console {
 
     /// Prints JSON for programs on one line.
     package static func say(_ json: JSONValue) {
-        write(json.bytes() + [UInt8(ascii: "\n")], to: STDOUT_FILENO)
+        // JSON allows these controls unescaped, but terminals obey them.
+        var bytes: [UInt8] = []
+        for scalar in json.line.unicodeScalars {
+            switch scalar.value {
+            case 0x7F...0x9F, 0x2028...0x202E, 0x2066...0x2069:
+                bytes += "\\u\(String(0x10000 + scalar.value, radix: 16).dropFirst())".utf8
+            default: bytes += scalar.utf8
+            }
+        }
+        write(bytes + [UInt8(ascii: "\n")], to: STDOUT_FILENO)
     }
 
     /// Error number of the first failed write to stdout. A reader that closed its pipe, such as `head`, is no error.

@@ -49,7 +49,7 @@ struct ResourceConnect: NodeCommand {
     @Argument(help: "The code by which requests name the resource.") var code: String
     @Option(help: ArgumentHelp("The number of its card RS-1.", valueName: "number")) var record: String
     @Option(help: "The https:// URL of its adapter.") var url: String
-    @Option(help: ArgumentHelp("The certificate of the CA of that server.", valueName: "file")) var ca: String
+    @Option(help: ArgumentHelp("That server's root CA, without the chain.", valueName: "file")) var ca: String
     @OptionGroup var act: ActOptions
     @OptionGroup var target: NodeOptions
 

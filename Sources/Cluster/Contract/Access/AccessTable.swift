@@ -78,7 +78,7 @@ package enum AccessTable {
         showConfig          N         N          N       N         N   N       N        -
         changeConfig        -         -          -       -         -   -       Sa2      -
         listEditions        N         N          N       N         N   N       N        -
-        listResources       N         N          -       N         -   N       N        -
+        listResources       -         N          -       N         -   N       N        -
         connectResource     -         Na?        -       -         -   -       -        -
         disconnectResource  -         Na         -       -         -   -       -        -
         enactEdition        -         Na2        -       -         -   -       -        -

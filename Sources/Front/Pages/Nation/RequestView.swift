@@ -35,7 +35,11 @@ struct RequestView {
             change.isDryRun = true
             let planned: ResourcesAnswer = try await visit.node.ask(.connectResource, body: change)
             let own = planned.resources.filter { $0.resource == change.resource.uppercased() }
-            return panel(except: ["resource", "record", "url"], ResourcesPage.table(own, visit))
+            let all: ResourcesAnswer = try await visit.node.ask(.listResources)
+            let replaced: [HTML] = all.resources.filter { $0.resource == change.resource.uppercased() }.map {
+                "<p class=\"remark warn\">\(visit(Self.replaces)) \($0.record), \($0.url)</p>"
+            }
+            return panel(except: ["resource", "record", "url"], "\(ResourcesPage.table(own, visit))\(replaced)")
         case .changeConfig?:
             let present = ClusterSettings.list(try await visit.node.ask(.showConfig), visit)
             return panel("<h3>\(visit(Self.present))</h3>\(present)")
@@ -71,6 +75,10 @@ struct RequestView {
 
     private func warning(_ text: Labels) -> HTML { "<p class=\"remark warn\">\(visit(text))</p>" }
 
+    private static let replaces = Labels(
+        en: "This replaces the present connection and its CA:",
+        kk: "Қазіргі қосылым мен оның сертификаты ауыстырылады:",
+        ru: "Будут заменены действующее подключение и его сертификат:")
     private static let opensLoad = Labels(
         en: """
             All cards of this sender from before the cutover date, including stored ones, will count in past periods \

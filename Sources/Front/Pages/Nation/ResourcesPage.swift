@@ -76,7 +76,8 @@ struct ResourcesPage: Page {
     private static let inForce = Labels(en: "In force", kk: "Қолданыста", ru: "Действует")
     private static let url = Labels(en: "HTTPS address", kk: "HTTPS мекенжайы", ru: "Адрес HTTPS")
     private static let serverCA = Labels(
-        en: "CA certificate of its server", kk: "Сервердің түбірлік сертификаты", ru: "Корневой сертификат его сервера")
+        en: "Root CA certificate of its server", kk: "Сервердің түбірлік сертификаты",
+        ru: "Корневой сертификат его сервера")
     private static let clientCA = Labels(
         en: "CA certificate by which resources verify the centre",
         kk: "Ресурстар орталықты тексеретін түбірлік сертификат",

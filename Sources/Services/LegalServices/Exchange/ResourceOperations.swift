@@ -1,9 +1,12 @@
 package import Admin
+import CentreState
+import Consensus
 import Contract
 import Foundation
 import Law
 package import NodeBase
 import Records
+import Replication
 import StoreBase
 package import Transport
 
@@ -31,6 +34,7 @@ package struct ResourceOperations: Sendable {
             let (resource, act) = (try connection(of: request), try ActRequest(request.act))
             try decisions.check([.resourceConnected(resource)], act, call.caller)
             guard !request.isDryRun else { return .value(try list(adding: resource)) }
+            try await audit("connect \(resource.code) \(resource.record) \(resource.url)", act, call.caller)
             try await decisions.decide([.resourceConnected(resource)], act, call.caller)
             return .value(try list())
         }
@@ -41,9 +45,20 @@ package struct ResourceOperations: Sendable {
                     .notFound, "The resource \(code) is not connected. Nothing was changed.",
                     remedy: "See `esep resource list`.", field: "resource")
             }
-            try await decisions.decide([.resourceDisconnected(code: code)], try ActRequest(request.act), call.caller)
+            let act = try ActRequest(request.act)
+            try decisions.check([.resourceDisconnected(code: code)], act, call.caller)
+            try await audit("disconnect \(code)", act, call.caller)
+            try await decisions.decide([.resourceDisconnected(code: code)], act, call.caller)
             return .value(try list())
         }
+    }
+
+    /// The audit entry of a decision names only its act.
+    private func audit(_ change: String, _ act: ActRequest, _ caller: Caller) async throws(NodeError) {
+        var caller = caller
+        (caller.basis, caller.purpose) = (act.basis, change)
+        let position = try NodeError.translated(queries.store.applied()).number
+        try await queries.acts.journal("resource.change", [], at: position, terms: change, caller)
     }
 
     func clientAuthority() throws(NodeError) -> ExchangeAuthority {

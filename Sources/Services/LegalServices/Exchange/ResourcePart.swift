@@ -62,7 +62,7 @@ struct ResourcePart {
     /// Reads a response. Only an explicit `no_record` for this very request means that there is no record.
     static func outcome(of body: [UInt8], request number: String) -> Outcome {
         let text = body.starts(with: [0xEF, 0xBB, 0xBF]) ? Array(body.dropFirst(3)) : body
-        guard let json = try? JSONReader.read(text), case .object(let members) = json,
+        guard let json = try? JSONReader.read(text), case .object(let members) = json, depth(of: json) <= maxDepth,
             members.allSatisfy({ ["request", "status", "records"].contains($0.name) }),
             json["request"] == .string(number), case .array(let elements) = json["records"] ?? .array([]),
             json["status"] == .string(elements.isEmpty ? "no_record" : "found")
@@ -71,6 +71,17 @@ struct ResourcePart {
             if case .object(let members) = $0, !members.isEmpty { members } else { nil }
         }
         return records.count == elements.count ? .success(records) : .failure(.invalidResponse)
+    }
+
+    /// Clients read JSON to a depth of 32, and our response adds levels of its own.
+    private static let maxDepth = 16
+
+    private static func depth(of json: JSONValue) -> Int {
+        switch json {
+        case .array(let elements): 1 + (elements.map(depth).max() ?? 0)
+        case .object(let members): 1 + (members.map { depth(of: $0.value) }.max() ?? 0)
+        default: 0
+        }
     }
 
     var failure: ResourceFailure? { if case .failure(let failure) = outcome { failure } else { nil } }

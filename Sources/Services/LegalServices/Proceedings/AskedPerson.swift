@@ -22,16 +22,20 @@ struct AskedPerson: Hashable {
 
     /// Returns the identifiers that other bodies' systems receive.
     ///
-    /// - Parameter confirmed: facts that the cards confirm; nil for an unknown person. Only those accompany an IIN.
-    ///   Otherwise a requester could add the name of a stranger to the IIN of a suspect.
-    func identifiers(confirmed: [PersonFact]?) -> JSONValue {
+    /// - Parameter cards: descriptions of the person in cards; empty for an unknown person. Only what they confirm is
+    ///   sent. Otherwise a requester could add a stranger's name or IIN to the description of a suspect.
+    func identifiers(confirmedBy cards: [PartyIdentity]) -> JSONValue {
+        let confirmed = cards.isEmpty ? PersonFact.allCases : PersonComparison([party], cards).same
+        let numbers = Set(cards.compactMap(\.iin).filter(cards.fit))
+        // The IIN of the cards keeps a resource from returning a namesake.
+        let iin = confirmed.contains(.number) ? party.iin : numbers.count == 1 ? numbers.first : nil
         let facts: [(String, PersonFact, String?)] = [
-            ("iin", .number, party.iin), ("surname", .surname, party.name?.surname), ("name", .name, party.name?.name),
+            ("iin", .number, iin), ("surname", .surname, party.name?.surname), ("name", .name, party.name?.name),
             ("patronymic", .patronymic, party.name?.patronymic), ("birth_date", .birth, party.birthDay?.text),
         ]
         return .object(
             facts.compactMap { name, fact, text in
-                guard let text, !text.isEmpty, party.iin == nil || confirmed?.contains(fact) ?? true else { return nil }
+                guard let text, !text.isEmpty, fact == .number || confirmed.contains(fact) else { return nil }
                 return .init(name, .string(text))
             })
     }

@@ -181,13 +181,18 @@ package struct ReleaseGate {
             }
             guard !request.codes.isEmpty else { return answer }
             try await gateway.complete(&answer, request, about: verdict.identifiers(of: person), language, caller)
-            return answer
+            // The calls take seconds, in which an act can block the person.
+            guard case .verified(let one, _) = verdict, let subject = try subject(one) else { return answer }
+            guard try !persons.blocks(of: subject.members).isEmpty else { return answer }
+            throw NodeError(
+                .refused, "The person was blocked while the resources were called. Nothing was released.",
+                remedy: "Ask again to see the act.")
         }
     }
 
     /// Result of verifying the person of a question. Registers and resources both follow it.
     private enum Verdict {
-        case verified(SubjectAnswer)
+        case verified(SubjectAnswer, cards: [PartyIdentity])
         /// No card describes the person, and the asker's right needs none.
         case unknown
         case blocked(SubjectAnswer, [RestrictionAnswer])
@@ -204,8 +209,8 @@ package struct ReleaseGate {
         /// Returns nil if no resource may be asked about the person.
         func identifiers(of person: AskedPerson) -> JSONValue? {
             guard refusal == nil, !person.isBlocked else { return nil }
-            guard case .verified(let subject) = self else { return person.identifiers(confirmed: nil) }
-            return person.identifiers(confirmed: PersonComparison(subject).same)
+            guard case .verified(_, let cards) = self else { return person.identifiers(confirmedBy: []) }
+            return person.identifiers(confirmedBy: cards)
         }
     }
 
@@ -232,7 +237,20 @@ package struct ReleaseGate {
             blocks = try persons.blocks(besides: subject.number)
         }
         guard let one else { return .refused(blocks.isEmpty ? Self.uncertain : Self.blocked(by: blocks)) }
-        return blocks.isEmpty ? .verified(one) : .blocked(one, blocks)
+        guard blocks.isEmpty else { return .blocked(one, blocks) }
+        // The search has also compared the person with earlier queries, which prove nothing.
+        let parties = try parties(inCardsOf: one, except: person.question)
+        let cards = parties.filter { PersonComparison([person.party], [$0]).isCertain }
+        return cards.isEmpty && !parties.isEmpty ? .refused(Self.uncertain) : .verified(one, cards: cards)
+    }
+
+    private func parties(inCardsOf answer: SubjectAnswer, except kind: String) throws(NodeError) -> [PartyIdentity] {
+        var parties: [PartyIdentity] = []
+        for line in try subject(answer)?.records ?? [] where !line.isCancelled && line.kind != kind {
+            let stored = try NodeError.translated(persons.store.records.record(at: line.anchor))
+            if let record = stored.flatMap(queries.read) { parties += record.kind.parties(in: record.values) }
+        }
+        return parties
     }
 
     /// Returns open account entries of the person whom the question names, if the person belongs to the case of the
@@ -247,7 +265,7 @@ package struct ReleaseGate {
             let check = try await persons.findPersons(query, showsSearches: true, caller: caller)
             return searches(of: one.subject, in: check, types, under: blocks, language, at: position)
         }
-        guard case .verified(let one) = verdict else { return nothing(verdict.refusal ?? Self.stranger) }
+        guard case .verified(let one, _) = verdict else { return nothing(verdict.refusal ?? Self.stranger) }
         func open(_ accounts: [SubjectAnswer.Account]) -> [SubjectAnswer.Account] {
             accounts.filter { account in
                 let states = accountTypes.filter { $0.code == account.type }.flatMap(\.states)
