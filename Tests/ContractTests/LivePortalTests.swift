@@ -142,12 +142,15 @@ import esep
             let url = try #require(addresses.network)
             func isTooLarge(_ operation: Contract.Operation, _ role: OfficerRole?, _ size: Int) async -> Bool {
                 let (place, session) = (NodePlace.network(url, authority: nil), role.map(FakeOfficers.session))
-                let problem = await #expect(throws: ProblemAnswer.self) {
-                    try await Client.connected(to: place, name: url, bearer: session) {
+                do {
+                    _ = try await Client.connected(to: place, name: url, bearer: session) {
                         try await $0.bytes(operation, body: [UInt8](repeating: 32, count: size))
                     }
+                    return false
+                } catch {
+                    #expect(error is ProblemAnswer, "\(error)")
+                    return (error as? ProblemAnswer)?.status == 413
                 }
-                return problem?.status == 413
             }
             for operation in large {
                 for role in [nil] + OfficerRole.allCases.map(Optional.some) {

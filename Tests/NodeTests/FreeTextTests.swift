@@ -123,7 +123,10 @@ struct FreeTextTests {
         #expect(found.isSuperset(of: facts), "the search finds what is in clear")
         let ofAllCards = [" sender_unit", " case_body", " cert_id", " articles.point"]
         let others = found.subtracting(facts).filter { name in !ofAllCards.contains(where: name.hasSuffix) }
-        let marked = ["AD-1 deprivation.post", "CO-1 name_kk", "CO-1 name_ru", "CT-1 deprivation.post", "RQ-2 place"]
+        let marked = [
+            "AD-1 deprivation.post", "CO-1 name_kk", "CO-1 name_ru", "CT-1 deprivation.post", "IX-1 asked_resources",
+            "RQ-2 place",
+        ]
         #expect(others.sorted() == marked)
     }
 

@@ -60,7 +60,11 @@ struct RequestPagesTests {
             separator: " ")
         let subjects = named.split { !$0.isNumber }.map(String.init)
         let group = GroupAnswer(voters: ["centre-1"], learners: [], quorum: 1, tolerated: 0, live: 1)
+        let resource = ResourcesAnswer.Resource(
+            resource: "VEHICLES", record: "2026/00000017", name: "Vehicles", url: "https://a.kz", isInForce: true)
+        let resources = ResourcesAnswer(resources: [resource], clientAuthority: "").json
         let known: [Contract.Operation: JSONValue] = [
+            .connectResource: resources, .listResources: resources,
             .changeMembers: MemberChangeAnswer(before: group, after: group, isDone: false, warning: "").json,
             .listApprovals: .values([approval]), .showRecord: Self.caseFile.json, .showProceeding: Self.due.json,
             .listConflicts: .values(zip(subjects, subjects.dropFirst()).map(PairPagesTests.pair)),

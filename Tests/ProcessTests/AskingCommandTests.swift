@@ -58,6 +58,8 @@ extension ProcessTests {
             report due [--from 2026-01-01 --to 2026-03-31]
             report list [--json]
             report run 1-M --period 2026-01 [--compare 2025-01]
+            resource authority
+            resource list [--json]
             sender league --period 2026-01 [--territory KZ-75]
             sender list [--json]
             sender missing --period 2026-01 [--json]
@@ -82,7 +84,8 @@ extension ProcessTests {
             "personal release",
             "personal unblock", "product build", "record cancel", "record correct", "record join", "record transfer",
             "register", "report place", "sender register", "sender revoke", "sign-in", "sign-out", "territory add",
-            "territory reseat", "territory retire", "node report", "record export", "sender close",
+            "territory reseat", "territory retire", "node report", "record export", "sender close", "resource connect",
+            "resource disconnect",
         ]
 
         /// Returns the names of all commands below this one that can ask a node at an address.

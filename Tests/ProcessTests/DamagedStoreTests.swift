@@ -21,7 +21,7 @@ extension ProcessTests.Backups {
         }
         #expect(try FileManager.default.contentsOfDirectory(atPath: folder) == kept)
         let watched = try seat.run(["node", "status", "--nagios"])
-        #expect(watched.status == 1 && watched.output.contains("No backup is made"), "\(watched)")
+        #expect(watched.status == 2 && watched.output.contains("No backup is made"), "\(watched)")
         #expect(try seat.nodeStatus()["damage"]["file"].text == "store.sqlite")
 
         seat.stop()

@@ -92,7 +92,7 @@ extension ProcessTests {
             let port = Int(cluster.centreAddress.split(separator: ":")[1]) ?? 0
             let squatter = try Listener(port: port)
             let refused = try cluster.centre.run(["node", "start"], seconds: 60)
-            Self.expectRefused(refused, saying: "in use")
+            Self.expectRefused(refused, saying: "another program uses this address")
             #expect(refused.errors.contains("\(port)"), "the port is named: \(refused)")
             squatter.close()
             try cluster.centre.start()

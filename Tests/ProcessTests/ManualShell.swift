@@ -51,7 +51,8 @@ final class ManualShell {
 
     /// Returns a text of the manual with the places of this machine.
     func local(_ text: String) -> String {
-        text.replacing("sudo ", with: "").replacing(/--data ([a-z])/) { "--data /var/lib/esep/\($0.1)" }
+        text.replacing("sudo ", with: "").replacing("install -g esep ", with: "install ")
+            .replacing(/--data ([a-z])/) { "--data /var/lib/esep/\($0.1)" }
             .replacing("/var/lib/esep", with: home.path("lib")).replacing("/etc/esep", with: home.path("etc"))
             .replacing("/var/backups/esep", with: home.path("backups")).replacing("/usr/bin/esep", with: "esep")
             .replacing(/\b10\.0\.([0-9]+\.[0-9]+)\b/) { "127.0.\($0.1)" }

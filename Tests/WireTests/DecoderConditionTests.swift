@@ -286,7 +286,7 @@ struct DecoderConditionTests {
             .officerPerson(login: text(), mark: text()), .officerCertificate(login: text(), until: day),
             .authorityReplaced(AuthorityChange(number: 2, key: bytes(), refused: [text()])),
             .certificateRenewed(node: text(), key: text()), .earlierRegister(sender: text(), until: day),
-            .resourceConnected(ResourceConnection(code: text(), record: text(), url: text(), authority: text())),
+            .resourceConnected(ResourceConnection(code: text(), record: text(), url: text(), authority: "PEM")),
             .resourceDisconnected(code: text()),
             .loadOpened(sender: text()), .officeClosed(territory: text(), successor: text()),
             .loadClosed(

@@ -212,6 +212,7 @@ def all_places(stage):
         Place("published", "supervisor", "published"),
         Place("outbox", "dpo", "outbox"),
         Place("senders", "supervisor", "senders"),
+        Place("resources", "supervisor", "resources"),
         Place("officers", "dpo", "officers"),
         Place("officers-change", "operator", "officers"),
         Place("password", "registrar", "password"),
