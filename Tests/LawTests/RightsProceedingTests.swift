@@ -185,7 +185,7 @@ struct RightsProceedingTests {
     }
 
     @Test(arguments: [
-        (#""court.in_force"]}"#, #""person.surname"]}"#, "sealed"),
+        (#""court.in_force"]}"#, #""person.surname"]}"#, "encrypted"),
         (#""account":"16-1""#, #""account":"99""#, "no account 99"),
         (#""in":["CONV","#, #""in":["GONE","#, "no state GONE"),
         (#""state":"PUBLISHED","kind":"CT-1""#, #""state":"PUBLISHED","kind":"CR-1""#, "CR-1 has no field court.code"),
@@ -195,7 +195,7 @@ struct RightsProceedingTests {
     }
 
     @Test(arguments: [
-        (#""show":["act_no","new_end"]"#, #""show":["reasons_kk"]"#, "IN-2 reasons_kk, which is sealed"),
+        (#""show":["act_no","new_end"]"#, #""show":["reasons_kk"]"#, "IN-2 reasons_kk, which is encrypted"),
         (#""of":"appointment_ref","show":["act_no","new_end"]"#, #""show":["act_no","new_end"]"#, "needs `of`"),
         (
             #""of":"appointment_ref","show":["act_no","new_end"]"#, #""of":"act_no","show":["act_no","new_end"]"#,

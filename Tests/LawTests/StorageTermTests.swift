@@ -59,7 +59,7 @@ import Testing
         ("\"years\":5", "\"years\":-1", "a number from 0 to 200"),
         ("\"years\":5", "\"year\":5", "years is missing"),
         ("\"law\":\"Order 7\"", "\"law\":\" \"", "the act that sets the term is missing"),
-        ("\"in\",\"status\",\"SUSP\",\"ACCU\"", "\"present\",\"person.iin\"", "person.iin, which is sealed"),
+        ("\"in\",\"status\",\"SUSP\",\"ACCU\"", "\"present\",\"person.iin\"", "person.iin, which is encrypted"),
     ]
 
     /// Older voters ignore the file. So all others must accept the edition, too.

@@ -117,7 +117,7 @@ extension DocumentCheck {
         en: "the field holds a person's IIN", kk: "өрісте адамның ЖСН-і бар", ru: "поле содержит ИИН лица")
 
     private static let openNumberRemedy = Labels(
-        en: "write the IIN into the person's own field only: this field stands in clear for ever",
+        en: "write the IIN into the person's own field only: this field is stored unencrypted forever",
         kk: "ЖСН-ді тек адамның өз өрісіне жазыңыз: бұл өріс шифрланбайды және өшірілмейді",
         ru: "укажите ИИН только в поле самого лица: это поле навсегда остаётся открытым")
 

@@ -30,7 +30,7 @@ struct ClearTexts {
         }
         guard let unmarked else { return }
         guard !field.isFact, !field.members.contains(where: \.isFact) else {
-            var defect = card.defect("\(unmarked) of \(kind) is free text in a list with facts, which is not sealed")
+            var defect = card.defect("\(unmarked) of \(kind) is free text in a list with facts, which is not encrypted")
             defect.remedy = "give the text a field of its own, or name it in \(Self.file)"
             throw defect
         }

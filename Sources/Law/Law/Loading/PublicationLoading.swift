@@ -71,7 +71,7 @@ extension ProceedingValidator {
         let cell = try file.required("publishes")
         if proceeding.state(publication.state) == nil { throw cell.defect("there is no state \(publication.state)") }
         guard let type = edition.accountTypes.last(where: { $0.code == publication.account }) else {
-            throw cell.defect("there is no account \(publication.account)")
+            throw cell.defect("there is no register \(publication.account)")
         }
         if let state = publication.accountStates.first(where: { code in !type.states.contains { $0.code == code } }) {
             throw cell.defect("account \(type.code) has no state \(state)")
@@ -83,7 +83,7 @@ extension ProceedingValidator {
         if let sealed = publication.shown.lazy.compactMap({ kind.field($0.field) }).first(where: {
             $0.placement != .clear
         }) {
-            throw cell.defect("the list may not show \(kind.code) \(sealed.path), because it is sealed")
+            throw cell.defect("the list may not show \(kind.code) \(sealed.path), because it is encrypted")
         }
     }
 
@@ -105,7 +105,7 @@ extension ProceedingValidator {
             if let sealed = card.shown.lazy.compactMap({ kind.field($0.field) }).first(where: {
                 $0.placement != .clear
             }) {
-                throw file.defect("everybody would read \(kind.code) \(sealed.path), which is sealed")
+                throw file.defect("everybody would read \(kind.code) \(sealed.path), which is encrypted")
             }
             guard let reference = card.reference else {
                 if kind.code == proceeding.opening { continue }

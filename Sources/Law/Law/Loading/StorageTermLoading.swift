@@ -28,7 +28,9 @@ struct StorageTermLoader {
         let after = try cell.required("after")
         let start = try resolver.field(after)
         guard let field = kind.field(start), field.type == .day, !field.isSet, field.isFact, field.placement == .clear
-        else { throw after.defect("a term begins on an unsealed day that is a fact, and \(try after.text()) is none") }
+        else {
+            throw after.defect("a term begins on an unencrypted day that is a fact, and \(try after.text()) is none")
+        }
         let years = try cell.required("years")
         guard Self.years.contains(try years.integer()) else {
             throw years.defect("a number from \(Self.years.lowerBound) to \(Self.years.upperBound) is expected")
@@ -49,7 +51,7 @@ struct StorageTermLoader {
         let condition = try resolver.condition(written)
         // A sealed value cannot be read after a part of the record was destroyed.
         if let sealed = condition.fields.lazy.compactMap({ kind.field($0) }).first(where: { $0.placement != .clear }) {
-            throw written.defect("the condition reads \(sealed.path), which is sealed")
+            throw written.defect("the condition reads \(sealed.path), which is encrypted")
         }
         return condition
     }

@@ -32,7 +32,7 @@ struct ProceedingValidator {
             try requireOpenCards(of: proceeding, file)
             try requireOverseers(of: proceeding, file)
             if let path = proceeding.box, edition.kind(proceeding.opening)?.field(path: path)?.placement != .clear {
-                throw try file.required("box").defect("a sealed field cannot name who gets the letters")
+                throw try file.required("box").defect("an encrypted field cannot name who gets the letters")
             }
             for ground in proceeding.grounds + (proceeding.validity?.grounds ?? []) {
                 guard edition.codeList(ground.list)?.code(ground.code) != nil else {
@@ -83,13 +83,13 @@ struct ProceedingValidator {
             var read = step.condition.fields + (step.until?.fields ?? [])
             if case .field(let field) = step.result { read.append(field) }
             if let sealed = read.lazy.compactMap(kind.field).first(where: { $0.placement != .clear }) {
-                throw file.defect("a step may not depend on \(step.kind) \(sealed.path), because it is sealed")
+                throw file.defect("a step may not depend on \(step.kind) \(sealed.path), because it is encrypted")
             }
             let kinds = [kind, edition.kind(proceeding.opening)]
             if let path = step.same.first(where: { path in
                 kinds.contains { $0?.field(path: path)?.placement != .clear }
             }) {
-                throw file.defect("`same` cannot compare \(path), because it is sealed")
+                throw file.defect("`same` cannot compare \(path), because it is encrypted")
             }
             for need in step.needs { try require(need, of: step, in: proceeding, file) }
         }
@@ -115,7 +115,7 @@ struct ProceedingValidator {
         }
         guard let (condition, card) = try judged(by: need.test, in: proceeding, file) else { return }
         if let sealed = condition.fields.lazy.compactMap(card.field).first(where: { $0.placement != .clear }) {
-            throw file.defect("a step may not need \(card.code) \(sealed.path), because it is sealed")
+            throw file.defect("a step may not need \(card.code) \(sealed.path), because it is encrypted")
         }
         for name in Language.allCases.flatMap({ LetterText.names(in: need.text[$0]) })
         where card.field(path: name) == nil {
@@ -171,7 +171,7 @@ struct ProceedingValidator {
             }
             // A fact would keep a sealed value in clear. Search terms are made before the steps are known.
             if field.isKey || sources.contains(where: { $0.placement != .clear }) {
-                throw file.defect("\(opening.code) \(field.path) must be no key, and \(path) of the step not sealed")
+                throw file.defect("\(opening.code) \(field.path) must be no key, and \(path) of the step not encrypted")
             }
         }
     }
