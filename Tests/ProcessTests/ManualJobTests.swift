@@ -107,7 +107,7 @@ extension ProcessTests {
                 esep approve N --out stick --data centre-1 # s.omarova
                 """)
             let modes = try shell.shell("stat -c '%a %n' stick/*").output
-            #expect(modes == "600 stick/authority.pem\n600 stick/cert.pem\n600 stick/key.pem\n")
+            #expect(modes == "644 stick/authority.pem\n644 stick/cert.pem\n600 stick/key.pem\n")
             let rehearsal = try shell.run(
                 "esep backup rehearse backups/data/centre-1 --key backup.key --keys backups/keys/centre-1")
             #expect(rehearsal?.output.contains("Move the secret") == false)
