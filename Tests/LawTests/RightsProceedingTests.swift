@@ -186,7 +186,7 @@ struct RightsProceedingTests {
 
     @Test(arguments: [
         (#""court.in_force"]}"#, #""person.surname"]}"#, "encrypted"),
-        (#""account":"16-1""#, #""account":"99""#, "no account 99"),
+        (#""account":"16-1""#, #""account":"99""#, "no register 99"),
         (#""in":["CONV","#, #""in":["GONE","#, "no state GONE"),
         (#""state":"PUBLISHED","kind":"CT-1""#, #""state":"PUBLISHED","kind":"CR-1""#, "CR-1 has no field court.code"),
     ])
