@@ -19,7 +19,7 @@ struct CoverageTableTests {
 
     private static func rows() throws -> [Row] {
         try TidinessTests.lines(of: page).compactMap { line in
-            line.wholeMatch(of: /\| ([A-K]-[0-9]{2}) \| .+ \| .+ \| (yes|outside|people) \| (.+) \|/).map {
+            line.wholeMatch(of: /\| ([A-K]-[0-9]{2}) \| .+ \| .+ \| (yes|partly|outside|people) \| (.+) \|/).map {
                 Row(number: $0.output.1, state: $0.output.2, proof: $0.output.3)
             }
         }
