@@ -259,7 +259,7 @@ extension WantedWords {
                 ru: "ответ неполный: центр не может прочитать персональные данные части записей; сообщите оператору")
         case .deriving:
             Labels(
-                en: "incomplete: the centre derives the accounts again; ask again later",
+                en: "incomplete: the centre is recomputing the registers; try again later",
                 kk: "жауап толық емес: орталық есепке алуды қайта құрып жатыр; кейінірек қайта сұраңыз",
                 ru: "ответ неполный: центр заново формирует учёты; повторите запрос позже")
         case .notCompared:
@@ -278,7 +278,7 @@ extension WantedWords {
                 ru: "ответ неполный: данные лица заблокированы")
         case .otherPerson:
             Labels(
-                en: "this person has no open search, but another one who fits the question has; compare the papers",
+                en: "this person has no open wanted notice, but another match has; compare the identity documents",
                 kk: "бұл адам іздеуде жоқ, бірақ сұрауға сәйкес басқа адам іздеуде; құжаттарды салыстырыңыз",
                 ru: "это лицо не в розыске, но в розыске другое, подходящее под запрос; сверьте документы")
         }

@@ -2,7 +2,7 @@ package import Law
 
 /// Choice of the one article under which the public sees an offence with several articles.
 ///
-/// Facts have the articles of a card, its parts and its severity, but not which part belongs to which article. So the
+/// Public counts read the articles of a card, its parts and its severity, without pairing parts with articles. So the
 /// article must have the card's severity in one of these parts. Among several such articles, the one whose mildest
 /// cited part is the gravest wins, then the one with the gravest cited part, then the first one in the Code.
 package struct GravestArticle: Sendable {
