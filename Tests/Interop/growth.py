@@ -67,14 +67,10 @@ def always(_: Any) -> bool:
 
 
 class Bench:
-    """Runs a centre and two territories, and records the processor time of requests to their local sockets."""
+    """Records the processor time of requests to the local sockets of a centre and two territories."""
 
-    def __init__(self, cluster: Cluster) -> None:
-        self.cluster = cluster
-        self.centre: Node = cluster.start_centre()
-        wait_until("the centre has the newest level", self.centre.has_newest_level)
-        self.territory: Node = cluster.start_territory(self.centre, "KZ-75", "kz-75-1")
-        self.other: Node = cluster.start_territory(self.centre, "KZ-10", "kz-10-1")
+    def __init__(self, cluster: Cluster, centre: Node, territory: Node, other: Node) -> None:
+        self.cluster, self.centre, self.territory, self.other = cluster, centre, territory, other
         self.both = (self.centre, self.territory)
         self.routes = {
             operation["operationId"]: (method.upper(), path, {one["name"] for one in operation.get("parameters", [])})
@@ -85,7 +81,8 @@ class Bench:
         self.failures: dict[str, None] = {}
         self.sessions: list[str] = []
         self.cards: list[Any] = []
-        self.stage = self.serial = self.round = 0
+        self.no_territory = {"territory": "KZ-39"}
+        self.stage = self.serial = self.round = self.terms = 0
 
     def send(self, at: Node, operation: str, content: Any = None, session: str = "", **values: Any) -> Any:
         method, path, names = self.routes[operation]
@@ -132,6 +129,14 @@ class Bench:
         if not is_done:
             self.failures[f"{name}: unexpected response {json.dumps(result, ensure_ascii=False)[:200]}"] = None
         return result
+
+    def run(self, scenarios: list[Any]) -> None:
+        for scenario in scenarios:
+            try:
+                scenario(self)
+            except (Failure, LookupError, StopIteration) as error:
+                self.failures[f"{scenario.__name__}: {error!r}"] = None
+        self.round += 1
 
     def unique(self, prefix: str) -> str:
         self.serial += 1
@@ -219,7 +224,7 @@ def searches(b: Bench) -> None:
         b.measure(node, "listRecords old document", "records", newest="true", document=old["doc_id"])
         b.measure(node, "listRecords old number", "records", newest="true", number=old["registration_no"])
         # A filter without a match is the worst case of a scan.
-        for name, value in {"kind": "RF-1", "sender": "NONE", "day": "2020-01-01", "territory": "KZ-39"}.items():
+        for name, value in {"kind": "RF-1", "sender": "NONE", "day": "2020-01-01", **b.no_territory}.items():
             unmatched: dict[str, Any] = {name: value}
             b.measure(node, f"listRecords no such {name}", lambda page: not page["records"], **unmatched)
         b.measure(node, "findPlate", "records", plate=plate, limit=1)
@@ -259,7 +264,7 @@ def findings(b: Bench) -> None:
     b.measure(b.centre, "listFindings", limit=1)
     b.measure(b.territory, "listFindings held", held="true", limit=1)
     b.measure(b.centre, "listReconciliation", limit=1)
-    for name, value in {"kind": "RF-1", "body": "NONE", "code": "D009", "territory": "KZ-39"}.items():
+    for name, value in {"kind": "RF-1", "body": "NONE", "code": "D009", **b.no_territory}.items():
         unmatched: dict[str, Any] = {name: value}
         b.measure(b.centre, f"listFindings no such {name}", lambda lines: not lines, **unmatched)
     b.measure(b.centre, "listPunctuality", period=MONTH)
@@ -326,7 +331,7 @@ def personal_data(b: Bench) -> None:
     b.measure(b.centre, "decideApproval destruction", "matter", {"verb": "approve"}, **approval)
     b.measure(b.centre, "showPersonal", "state", matter=matter)
     b.measure(b.centre, "listPersonal", limit=1)
-    b.measure(b.centre, "listExpired (empty)", "terms", limit=1)
+    b.measure(b.centre, "listExpired (empty)", lambda page: page["terms"] == b.terms, limit=1)
     number = b.register(b.copy("AD-1", person=b.person()))
     hold = {"verb": "hold", "records": [number], "ground": "510/9/3", "until": f"{TODAY.year + 1}-12-31"}
     b.measure(b.centre, "holdPersonal", "matter", hold | ACT)
@@ -463,6 +468,7 @@ def enact_storage_term(b: Bench) -> None:
     term = {"kind": "AD-1", "law": "benchmark", "after": "event_date", "years": 5}
     Path(folder, "storage_terms.json").write_text(json.dumps({"terms": [term]}))
     b.cluster.run("catalogue", "enact", folder, "--from", str(TODAY), "--act", "1", "--basis", "benchmark", *data)
+    b.terms = 1
 
 
 def editions(b: Bench) -> None:
@@ -521,12 +527,7 @@ def run_stage(b: Bench) -> None:
     b.idle()
     b.sessions = [b.centre.sign_in(b.cluster.add_officer(b.centre, b.unique("dpo"), "dpo")) for _ in range(2)]
     for remaining in reversed(range(ROUNDS)):
-        for scenario in SCENARIOS + ([] if remaining else [long_jobs, legacy, editions, membership, restarts]):
-            try:
-                scenario(b)
-            except (Failure, LookupError, StopIteration) as error:
-                b.failures[f"{scenario.__name__}: {error!r}"] = None
-        b.round += 1
+        b.run(SCENARIOS + ([] if remaining else [long_jobs, legacy, editions, membership, restarts]))
     b.stage += 1
 
 
@@ -560,7 +561,9 @@ def main() -> int:
         parser.error("--count must be at least 1000, so that each list has rows")
     cluster = Cluster(options.program, options.folder)
     try:
-        b = Bench(cluster)
+        centre = cluster.start_centre()
+        wait_until("the centre has the newest level", centre.has_newest_level)
+        b = Bench(cluster, centre, *(cluster.start_territory(centre, f"KZ-{n}", f"kz-{n}-1") for n in (75, 10)))
         enact_storage_term(b)
         b.load(options.count)
         b.audit(options.count)

@@ -1,4 +1,4 @@
-"""Measures a territory: a stream, single cards after many earlier ones, and a local count beside older cards.
+"""Measures a territory: a stream and its backlog, single cards after many others, and a count beside older cards.
 
 Usage: office.py PROGRAM FOLDER [--count N]. OLD_PROGRAM names a release to compare in alternating rounds.
 """
@@ -62,6 +62,20 @@ class Office:
         start = time.monotonic()
         result = self.cluster.run("register", "--kind", "auto", "--file", str(path), "--json", "--data", node.directory)
         return int(json.loads(result)["accepted"]) / (time.monotonic() - start)
+
+    def backlog(self, place: int) -> float:
+        """Starts the centre until it has applied a territory's backlog. Returns its processor microseconds per card."""
+        node = self.nodes[place]
+        cards = node.backlog()
+        # A new process connects without a backoff.
+        node.stop()
+        self.centre.start()
+        start = processor_seconds(self.centre)
+        node.start()
+        wait_until("an empty backlog", lambda: node.local("status")["log"]["backlog"] == 0, 3600)
+        used = processor_seconds(self.centre) - start
+        self.centre.stop()
+        return float(used * 1e6 / cards)
 
 
 def processor_seconds(node: Node) -> float:
@@ -133,7 +147,12 @@ def main() -> None:
         for office in offices:
             office.centre.stop()
         files = (clusters[-1].generate(CODES[1], options.count, seed=seed + 1) for seed in range(ROUNDS))
-        report("cards/s of a stream", [[one.stream(1, lines) for one in offices] for lines in files])
+        streams, backlogs = [], []
+        for lines in files:
+            streams.append([one.stream(1, lines) for one in offices])
+            backlogs.append([one.backlog(1) for one in offices])
+        report("cards/s of a stream", streams)
+        report("processor µs to apply a card", backlogs)
         local_count(offices[0], options.count)
     finally:
         for cluster in clusters:

@@ -111,6 +111,9 @@ extension ProcessTests {
             // A month can end during one of the runs.
             #expect(try firstOffences + countedOffences(in: file) > 0)
 
+            let stored = try Program.run(["bench", "stored", "--in", folder.url.path], seconds: 600)
+            #expect([0, 2].contains(stored.status) && stored.output.contains("form 1-M"), "\(stored)")
+
             let again = try play(until: 2)
             #expect(again.status == 1 && again.errors.contains("2 years are played"), "\(again)")
             let other = try play(until: 3, first: 200)

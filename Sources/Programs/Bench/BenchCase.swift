@@ -4,10 +4,11 @@ package enum BenchCase: String, CaseIterable, Sendable {
     case catchup, person, report, accounts
     case offline, rebuild, derive, merge
     case law, many, centre, destroy, starts, large
-    case peers, years
+    case peers, years, stored
 
-    /// Cases that run if none is named. `peers` needs other stores, which few machines have. `years` takes hours.
-    package static let usual: Set<BenchCase> = Set(allCases).subtracting([.peers, .years])
+    /// Cases that run if none is named. `peers` needs other stores, which few machines have. `years` takes hours, and
+    /// `stored` needs its nodes.
+    package static let usual: Set<BenchCase> = Set(allCases).subtracting([.peers, .years, .stored])
 
     /// Cases that share a stage are measured on the same nodes, in this order.
     static let alone: Set<BenchCase> = [.registration, .single]

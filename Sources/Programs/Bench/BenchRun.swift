@@ -93,8 +93,13 @@ package struct BenchRun {
             figures += try await onStage { try await LargeBench(stage: $0, sizes: sizes).run() }
         }
         if cases.contains(.years) {
-            figures += try await onStage(named: "esep-years") {
+            figures += try await onStage(named: YearsBench.folder) {
                 try await YearsBench(stage: $0, sizes: sizes, years: years).run()
+            }
+        }
+        if cases.contains(.stored) {
+            figures += try await onStage(named: YearsBench.folder) {
+                try await FormsBench(stage: $0, sizes: sizes).runOnStoredCards()
             }
         }
         return figures

@@ -35,27 +35,19 @@ struct FormsBench {
         let territory = try stage.territory("KZ-75", of: centre)
         try await fill(centre, territory, facts, today: today)
         var translation = PlanQueries()
-        let forms = facts.edition.forms.compactMap { form in
-            let period = ReportPeriod(holding: today.adding(days: -180), length: ReportSchedule.length(of: form))
-            return try? FormCounting(form: form, edition: facts.edition, period: period)
-        }
+        let forms = Self.forms(of: facts.edition, holding: today.adding(days: -180))
         let queries = forms.map { translation.queries(of: $0.plans) }
-        let query = try QueryBench(facts.edition, today: today, &translation)
-        let peers = try await peers(with: facts, translation)
+        // Cards that arrive during the run count today, so they change no figure.
+        let query = try QueryBench(facts.edition, until: today.adding(days: -1), &translation)
+        let peers = [FactPeer.duckDB(on: stage), try await FactPeer.postgres(on: stage)].compactMap(\.self)
+        try load(facts, translation, into: peers)
         try centre.start()
         try territory.start()
         let cards = try Load.lines(
             stage.documents("KZ-75", count: min(sizes.facts, Self.arriving.cards), seed: 42), limit: Self.arriving.cards
         )
         return try await centre.withClient { client in
-            var questions: [Question] = []
-            for (form, queries) in zip(forms, queries) {
-                let first = try await Self.ask(form.form.key, over: form.period.text, client)
-                questions.append(
-                    Question(
-                        counting: form, queries: queries, answer: try ReportRunAnswer(bytes: first.answer),
-                        firstMilliseconds: first.milliseconds))
-            }
+            let questions = try await Self.askFirst(forms, queries, client)
             let arrivals = Task { try await Self.submit(cards, to: territory) }
             defer { arrivals.cancel() }
             var figures: [Figure] = []
@@ -77,6 +69,46 @@ struct FormsBench {
                 Figure(.report, "cards that arrived meanwhile", Double(try await arrivals.value), "cards"),
                 Figure(.report, "centre's memory at most", try centre.memory().peak, "MB"),
             ]
+        }
+    }
+
+    /// Measures on the cards that `YearsBench` has left on the stage. They count in the period of its run.
+    func runOnStoredCards() async throws -> [Figure] {
+        guard let day = try PlayedYears(file: stage.path("progress"))?.begun else {
+            throw Failure(
+                "\(stage.folder) has no cards. Nothing was measured.", remedy: "Run `esep bench years` first.")
+        }
+        try? FileManager.default.removeItem(atPath: stage.path("peers"))
+        let scratch = try stage.cluster(named: "peers")
+        defer { try? FileManager.default.removeItem(atPath: scratch.folder) }
+        let edition = try Catalogue.embedded().newest
+        var translation = PlanQueries()
+        let forms = Self.forms(of: edition, holding: day)
+        let queries = forms.map { translation.queries(of: $0.plans) }
+        let query = try QueryBench(edition, until: day, &translation)
+        let peers = [FactPeer.duckDB(on: scratch)].compactMap(\.self)
+        let facts = CopiedFacts(store: stage.path("centre-1/store.sqlite"), edition: edition, folder: scratch.folder)
+        try load(facts, translation, into: peers)
+        let centre = try stage.centre()
+        return try await centre.withClient { client in
+            let questions = try await Self.askFirst(forms, queries, client)
+            var figures: [Figure] = []
+            for question in questions { figures += try await measure(question, client, beside: peers) }
+            figures += try await query.measure(client, beside: peers)
+            let first = questions.map(\.firstMilliseconds).max() ?? 0
+            let filled = questions.count { Self.largestFigure(in: $0.answer) > 0 }
+            return figures + [
+                Figure(.report, "forms with a figure above zero", Double(filled), "forms"),
+                Figure(.report, "slowest first form after a start", first, "ms"),
+                Figure(.report, "centre's memory at most", try centre.memory().peak, "MB"),
+            ]
+        }
+    }
+
+    private static func forms(of edition: Edition, holding day: Day) -> [FormCounting] {
+        edition.forms.compactMap { form in
+            let period = ReportPeriod(holding: day, length: ReportSchedule.length(of: form))
+            return try? FormCounting(form: form, edition: edition, period: period)
         }
     }
 
@@ -102,8 +134,7 @@ struct FormsBench {
         try facts.multiply(by: times)
     }
 
-    private func peers(with facts: CopiedFacts, _ translation: PlanQueries) async throws -> [FactPeer] {
-        let peers = [FactPeer.duckDB(on: stage), try await FactPeer.postgres(on: stage)].compactMap(\.self)
+    private func load(_ facts: CopiedFacts, _ translation: PlanQueries, into peers: [FactPeer]) throws {
         for (kind, used) in translation.columns where !peers.isEmpty {
             BenchRun.showStep("report: the other stores load the facts of \(kind)")
             let columns = used.sorted { $0.name < $1.name }
@@ -111,7 +142,6 @@ struct FormsBench {
             for peer in peers { try peer.load(kind, columns, keys: translation.keys[kind]?.sorted() ?? [], from: file) }
             try FileManager.default.removeItem(atPath: file)
         }
-        return peers
     }
 
     /// Submits one card after the other until the task is cancelled. Returns how many the node has registered.
@@ -130,6 +160,20 @@ struct FormsBench {
     }
 
     // MARK: Questions
+
+    private static func askFirst(
+        _ forms: [FormCounting], _ queries: [[String]], _ client: Client
+    ) async throws -> [Question] {
+        var questions: [Question] = []
+        for (form, queries) in zip(forms, queries) {
+            let first = try await ask(form.form.key, over: form.period.text, client)
+            questions.append(
+                Question(
+                    counting: form, queries: queries, answer: try ReportRunAnswer(bytes: first.answer),
+                    firstMilliseconds: first.milliseconds))
+        }
+        return questions
+    }
 
     private func measure(_ question: Question, _ client: Client, beside peers: [FactPeer]) async throws -> [Figure] {
         let (form, period) = (question.counting.form.key, question.counting.period.text)

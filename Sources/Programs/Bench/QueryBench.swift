@@ -9,15 +9,14 @@ struct QueryBench {
     private var request: QueryRequest
     private let statements: [String]
 
-    init(_ edition: Edition, today: Day, _ translation: inout PlanQueries) throws {
+    init(_ edition: Edition, until last: Day, _ translation: inout PlanQueries) throws {
         request = QueryRequest(kind: edition.form(FormsBench.usualForm)?.indicators.first?.sources.first?.kind ?? "")
         let fields = edition.kind(request.kind).map { QueryField.all(of: $0) } ?? []
         let columns = ["articles.code", "severity", "means"].compactMap { name in
             fields.first { $0.name == name }?.column
         }
         guard columns.count == 3 else { throw Failure("The edition lacks a field of the measured query.") }
-        // Cards that arrive during the run count today, so they change no figure.
-        let days = today.adding(days: -365)...today.adding(days: -1)
+        let days = last.adding(days: -364)...last
         (request.where, request.by) = (["articles.code=CC-188,CC-190", "severity!=GRAVE"], ["territory", "means"])
         request.period = days.lowerBound.text + ".." + days.upperBound.text
         let test = FactTest.all([

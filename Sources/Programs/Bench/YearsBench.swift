@@ -17,6 +17,7 @@ struct YearsBench {
     /// Days from which the cards of a year are. The days of the last year end when the first run began.
     static let daysOfYear = 60
     static let queries = 200
+    static let folder = "esep-years"
     /// Number of times that starts and forms are measured.
     static let rounds = 3
 
@@ -103,12 +104,14 @@ struct YearsBench {
         // Forms count by the day of accounting, so the cards of all years are in the month of the run.
         let month = String(Self.today.text.prefix(7))
         let memory = try self.memory(centre, seats.map(\.node), name)
+        let applying = try centre.processorSeconds()
         // Only the time of ended processes is known.
         for node in [centre] + seats.map(\.node) { node.end() }
         let used = AccountsBench.childrensProcessorSeconds() - processor
         let times = [
             Figure(.years, name + "time for each card", 1_000_000 * seconds / Double(stored), "µs"),
             Figure(.years, name + "processor time for each card", 1_000_000 * used / Double(stored), "µs"),
+            Figure(.years, name + "the centre's part of that", 1_000_000 * applying / Double(stored), "µs"),
         ]
         let restarted = try restart(centre, seats.map(\.node), name)
         let queries = try await ask(centre, persons, month: month, name)
@@ -250,7 +253,7 @@ struct YearsBench {
 }
 
 /// Progress in a folder with years. It is stored when all nodes are created, and after each year.
-private struct PlayedYears {
+struct PlayedYears {
     /// Day on which the first run began. The days of all cards follow from it.
     var begun: Day
     /// Number of cards in the first year.

@@ -32,6 +32,7 @@ struct BenchCommand: Command {
               peers          a territory, etcd and PostgreSQL, which must be installed: five alternating rounds
               years          twenty territories over years of growing stores, until 5 million cards: corrections, weeks
                              offline, restarts, new editions. The folder esep-years is kept for the next run.
+              stored         all forms and a query over the cards in esep-years; against DuckDB, if installed
 
               esep bench
               esep bench registration --count 300000
@@ -39,7 +40,7 @@ struct BenchCommand: Command {
               esep bench years --years 11 --in /srv
             """)
 
-    @Argument(help: "What to measure. Default: all but peers and years.") var cases: [BenchCase] = []
+    @Argument(help: "What to measure. Default: all but peers, years and stored.") var cases: [BenchCase] = []
     @Option(help: "Number of documents for the named cases.") var count: Int?
     @Flag(help: "Measure at the goals' full size: a million documents, half an hour, 6 GB of disk.") var full = false
     @Option(

@@ -1,0 +1,164 @@
+"""Measures the latency of requests and web pages at the centre that `ops/bench years` has filled.
+
+It runs the scenarios of growth.py, which add a few hundred cards and some officers to that cluster.
+Exits with 1 if a request fails, and with 2 if an interactive one takes over a second.
+"""
+
+import argparse
+import json
+import re
+import shutil
+import signal
+import statistics
+import sys
+import tempfile
+import time
+import urllib.parse
+import urllib.request
+from collections import defaultdict
+from pathlib import Path
+from typing import Any
+
+import growth
+from country_cluster import TERRITORIES
+from growth import MONTH, PURPOSE, Failure, poll
+from nodes import NATIONAL, Cluster, Node, free_port, proof
+
+LIMIT_MS = 1000
+CHECKS = 200
+PAGES = [
+    "records", "findings", "findings?of=discrepancies", "findings?of=missing", "proceedings", "accounts", "senders",
+    "personal", "published", "forms", f"forms/1-M/{MONTH}", "due", "collections", "query?kind=CR-1&by1=territory",
+]
+
+
+class StoredNode(Node):
+    def __init__(self, cluster: Cluster, name: str) -> None:
+        self.cluster, self.directory = cluster, f"{cluster.folder}/{name}"
+        self.log, self.url = self.directory + ".log", f"http://127.0.0.1:{free_port()}"
+        cluster.run("node", "address", "--http", self.url.removeprefix("http://"), "--data", self.directory)
+        self.start()
+        cluster.nodes.append(self)
+
+
+class Latencies(growth.Bench):
+    """Records the elapsed time of every request."""
+
+    def __init__(self, cluster: Cluster) -> None:
+        nodes = {name: StoredNode(cluster, f"{name.lower()}-1") for name in ["centre", *TERRITORIES]}
+        super().__init__(cluster, nodes["centre"], nodes["KZ-75"], nodes["KZ-10"])
+        self.no_territory = {}
+        self.samples: dict[tuple[str, str], list[float]] = defaultdict(list)
+
+    def clock(self, *_: Node) -> float:
+        return time.monotonic() * 1000
+
+    def settle(self) -> None:
+        """Users do not wait for background jobs."""
+
+    def record(self, at: Node, name: str, milliseconds: float) -> None:
+        self.samples[name, "centre" if at is self.centre else "territory"].append(milliseconds)
+
+
+class Browser:
+    """Loads the centre's pages as a new officer."""
+
+    def __init__(self, b: Latencies, role: str) -> None:
+        self.bench, self.role, login = b, role, b.unique(role)
+        self.opener = urllib.request.build_opener(urllib.request.HTTPCookieProcessor())
+        self.opener.addheaders = [("Origin", b.centre.url)]
+        form = {"login": login, "next": "/en/help"} | proof(b.cluster.add_officer(b.centre, login, role))
+        self.opener.open(f"{b.centre.url}/en/sign-in", urllib.parse.urlencode(form).encode(), 60).close()
+
+    def measure(self, path: str) -> None:
+        b, start = self.bench, self.bench.clock()
+        with self.opener.open(f"{b.centre.url}/en/{path}", timeout=600) as page:
+            page.read()
+        b.record(b.centre, f"page /{path} ({self.role})", b.clock() - start)
+
+
+def wanted_checks(b: Latencies) -> None:
+    def has_notice(found: Any) -> bool:
+        return any(entry["state"] == "WANTED" for person in found["subjects"] for entry in person["accounts"])
+
+    entries = b.send(b.centre, "listAccounts", type="3", state="WANTED", limit=CHECKS)
+    iins = {iin for entry in entries for iin in re.findall(r"\b\d{12}\b", entry["subject"])}
+    if not iins:
+        raise Failure("no wanted person has an IIN")
+    for iin in iins:
+        b.measure(b.territory, "findPersons wanted", has_notice, {"iin": iin} | PURPOSE)
+
+
+def backups(b: Latencies) -> None:
+    folder = tempfile.mkdtemp(dir=b.cluster.folder)
+    try:
+        Path(folder, "public").write_text(b.cluster.run("backup", "key", "--to", f"{folder}/private"))
+        for name in ("first backup", "next backup"):
+            start = time.monotonic()
+            b.cluster.run(
+                "backup", "create", "--to", f"{folder}/backup", "--key", f"{folder}/public",
+                "--data", b.centre.directory)
+            size = sum(file.stat().st_size for file in Path(folder).rglob("*"))
+            print(f"{name}: {time.monotonic() - start:.0f} s, {size / 1e6:.0f} MB in all", flush=True)
+    finally:
+        shutil.rmtree(folder)
+
+
+def measure(b: Latencies) -> None:
+    lines = b.cluster.generate("KZ-75", 1000, seed=1000 + b.serial)
+    b.cards = [json.loads(line) for line in lines.splitlines()]
+    b.territory.register(lines)
+    poll(lambda: b.territory.backlog() == 0, 0.5)
+    browsers = {role: Browser(b, role) for role in NATIONAL}
+    b.sessions = [b.centre.sign_in(b.cluster.add_officer(b.centre, b.unique("dpo"), "dpo")) for _ in range(2)]
+    for _ in range(growth.ROUNDS):
+        for browser in browsers.values():
+            browser.measure("")
+        for path in PAGES:
+            browsers["supervisor"].measure(path)
+        b.run(growth.SCENARIOS)
+    wanted_checks(b)
+
+
+def report(b: Latencies) -> bool:
+    """Prints the results, the slowest last. Returns true if no median is above the limit."""
+    print(f"{'milliseconds':52} {'sent to':9} {'runs':>4} {'first':>8} {'median':>8} {'slowest':>8}")
+    for (name, node), times in sorted(b.samples.items(), key=lambda row: statistics.median(row[1])):
+        print(f"{name:52} {node:9} {len(times):4} {times[0]:8.1f} {statistics.median(times):8.1f} {max(times):8.1f}")
+    for failure in b.failures:
+        print("FAILED:", failure)
+    status = Path(f"/proc/{b.centre.process.pid}/status").read_text()
+    print("peak memory of the centre:", *re.findall(r"VmHWM:\s*(.*)", status), flush=True)
+    return all(statistics.median(times) <= LIMIT_MS for times in b.samples.values())
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog="ops/bench requests", description=__doc__)
+    parser.add_argument("program", help=argparse.SUPPRESS)
+    parser.add_argument("--in", dest="parent", type=Path, default=tempfile.gettempdir(), help="as for `years`")
+    parser.add_argument("--backup", action="store_true", help="also measure two backups")
+    options = parser.parse_args()
+    folder = options.parent.absolute() / "esep-years"
+    if not (folder / "kz-79-1").exists():
+        parser.exit(64, f"{folder} lacks the twenty territories. Nothing was measured. Run `ops/bench years` first.\n")
+    # The default action would leave the nodes running.
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
+    cluster = Cluster(options.program, str(folder))
+    try:
+        b, serial = Latencies(cluster), folder / "serial"
+        # Names and persons must differ from those of earlier runs.
+        b.serial = int(serial.read_text()) if serial.exists() else 0
+        try:
+            measure(b)
+        finally:
+            serial.write_text(str(b.serial))
+            is_fast = report(b)
+        if options.backup:
+            backups(b)
+        return 1 if b.failures else 0 if is_fast else 2
+    finally:
+        cluster.stop()
+
+
+if __name__ == "__main__":
+    sys.exit(main())
