@@ -44,7 +44,7 @@ with_release() { # COMMAND…
 long_tests() { # PATTERN
     need_toolchain
     need_libraries
-    need_tools curl jq openssl python3 rsync sqlite3
+    need_tools curl jq openssl python3 rsync sqlite3 xz=xz-utils
     python3 -c 'import cryptography' 2>/dev/null || need_packages python3-cryptography
     build_tests
     mkdir -p "$record-logs"

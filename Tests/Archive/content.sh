@@ -307,13 +307,11 @@ make_proofs() {
     cp "$work/centre-1/tls/authority.pem" "$work/proofs"
 }
 
-make_backups() {
-    local node
-    say "backups with their keys"
-    mkdir "$work/backups"
-    "$esep" backup key --to "$work/backups/backup.key" >"$work/backups/backup.pub"
-    for node in centre-1 kz-10-1; do
-        at "$node" backup create --to "$work/backups/$node" --key "$work/backups/backup.pub" \
-            --keys-to "$work/backups/$node.keys" >&2
-    done
+back_up() { # NODE
+    say "a backup of $1 with its keys"
+    if [ ! -d "$work/backups" ]; then
+        mkdir "$work/backups"
+        "$esep" backup key --to "$work/backups/backup.key" >"$work/backups/backup.pub"
+    fi
+    at "$1" backup create --to "$work/backups/$1" --key "$work/backups/backup.pub" --keys-to "$work/backups/$1.keys" >&2
 }

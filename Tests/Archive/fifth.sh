@@ -54,7 +54,8 @@ replace_a_partner() {
 }
 
 opened_at_partner() { # NODE SEED
-    "$esep" generate --kind AD-1 --territory KZ-59 --count 1 --seed "59$2" --from "$first" --to "$last" | hand_in "$1"
+    "$esep" generate --kind AD-1 --territory KZ-59 --count 9 --seed "59$2" --from "$first" --to "$last" |
+        jq -cs 'map(select(.person))[0]' | hand_in "$1"
 }
 
 register_newer_cards() {

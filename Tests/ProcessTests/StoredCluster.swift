@@ -27,7 +27,7 @@ final class StoredCluster {
         let folder = try TemporaryFolder()
         self.folder = folder
         let packed = Repository.root.appendingPathComponent(file).path
-        let tar = try Child("/usr/bin/env", ["tar", "--extract", "--gzip", "--file", packed, "-C", folder.url.path])
+        let tar = try Child("/usr/bin/env", ["tar", "--extract", "--file", packed, "-C", folder.url.path])
         guard tar.wait(seconds: 60) == 0 else { throw Child.Failure(description: "\(file) is not unpacked") }
         let address = "127.0.0.1:\(try Ports.free())"
         centre = Seat(name: "centre-1", directory: folder.path("centre-1"))
