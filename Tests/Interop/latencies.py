@@ -1,6 +1,6 @@
 """Measures the latency of requests and web pages at the centre that `ops/bench years` has filled.
 
-It runs the scenarios of growth.py, which add a few hundred cards and some officers to that cluster.
+It runs the scenarios of growth.py, and adds about 1,100 cards and some officers to that cluster.
 Exits with 1 if a request fails, and with 2 if an interactive one takes over a second.
 """
 
