@@ -55,15 +55,11 @@ package struct PunctualityCounts {
 
     /// Returns the anchors of a sender's accounted cards in a period, ascending.
     package func records(of sender: String, in period: ReportPeriod) throws(StorageError) -> [Int64] {
-        try store.file.readDerived { connection in
-            var anchors: [Int64] = []
-            for table in tables {
-                let rows = try connection.statement(
-                    "SELECT record FROM \(table.name) WHERE day BETWEEN ?1 AND ?2 AND sender = ?3")
-                rows.bind(Int64(period.firstDay.number), Int64(period.lastDay.number), sender)
-                while try rows.next() { anchors.append(rows.integer(0)) }
-            }
-            return anchors.sorted()
+        let plans = tables.map { table in
+            CountPlan(
+                kind: table.kind, test: .isOneOf(.sender, [.text(sender)]), accounted: period.days, joins: [],
+                measure: .rows, groups: [])
         }
+        return try store.query(counting: [], listing: plans).records.joined().sorted()
     }
 }

@@ -80,12 +80,18 @@ package struct FindingOperations {
     private func sample(_ call: ServiceCall) async throws(NodeError) -> Answer {
         let (period, limit) = (try Self.period(of: call), try call.limit())
         _ = try await acts.confirmedReadIndex(.cards)
-        let all = try NodeError.translated(store.punctuality.records(of: call.name("code"), in: period))
+        let all = try await withTaskExecutorPreference(ReportOperations.counts) { () throws(NodeError) in
+            try await anchors(of: call.name("code"), in: period)
+        }
         let drawn = all.shuffled().prefix(limit).sorted()
         var lines = try RecordQueries(store: store, law: law, acts: acts).lines(at: drawn)
         let values = try cards.clearValues(of: lines.map { $0.number ?? $0.provisional }, for: call.caller)
         for (place, about) in values.enumerated() { lines[place].about = about }
         return .value(RecordListAnswer(records: lines, next: nil))
+    }
+
+    private func anchors(of sender: String, in period: ReportPeriod) async throws(NodeError) -> [Int64] {
+        try NodeError.translated(store.punctuality.records(of: sender, in: period))
     }
 
     private func punctuality(_ call: ServiceCall) async throws(NodeError) -> Answer {
