@@ -174,6 +174,27 @@ struct MatterTests {
         #expect(try subjects.conflictList(limit: 9).uncompared == 31)
     }
 
+    @Test(arguments: [true, false])
+    func aDecisionRemovesOnlyItsPairWithoutComparingAllWantedPersonsAgain(areSame: Bool) throws {
+        let stems = "БКЛМР".flatMap { first in "жснфт".map { "\(first)а\($0)" } }
+        let cards = stems.enumerated().flatMap { place, stem -> [StoryCard] in
+            let person = StatedPerson("\(stem)лаков \(stem)мар \(stem)ранұлы", birth: "\(1960 + place)-07-07")
+            return [
+                .search("W\(place)", person, in: "75-\(place)", Self.byOwnWords),
+                StoryCard("AD-1", "A\(place)", person, ["outcome": "FINE", "in_force": "2025-05-05"]),
+            ]
+        }
+        let centre = try StoryCentre(.asWritten, cards)
+        let subjects = centre.fixture.store.subjects
+        try subjects.compareSearches(50)
+        #expect(try subjects.conflictList(limit: 99).pairs.count == 25)
+        try centre.decide("W24", "A24", areSame: areSame)
+        let listed = try subjects.conflictList(limit: 99)
+        #expect(listed.pairs.count == 24 && listed.uncompared == 5)
+        try subjects.compareSearches(50)
+        #expect(try subjects.conflictList(limit: 99).pairs == listed.pairs)
+    }
+
     // MARK: An ending reaches every account of its matter
 
     private static func accused(_ name: String, in number: String, on day: String, of article: String) -> StoryCard {

@@ -51,10 +51,8 @@ extension CentreSubjects {
     /// Rule whose words explain a pair that is only perhaps the same.
     private static let perhapsCode = "R323"
 
-    /// Greatest number of remaining comparisons that a request makes itself.
+    /// Greatest number of comparisons that a request makes itself.
     private static let comparedAtOnce = 20
-    /// Greatest number of known matches that a request checks again after a decision.
-    private static let checkedAtOnce = 500
 
     /// Returns the first open search of each sought person.
     func searches(_ connection: Connection) throws -> [SubjectNumber: (record: Serial, day: Day)] {
@@ -128,17 +126,36 @@ extension CentreSubjects {
                 before.persons[$0].map { !$0.others.isEmpty && $0.version < before.decided } ?? false
             }
         }
-        for person in urgent.sorted().prefix(Self.checkedAtOnce) { try compare(person) }
+        // The list begins with the oldest notices.
+        urgent.sort { (searches[$0]?.day.number ?? 0, $0) < (searches[$1]?.day.number ?? 0, $1) }
+        for person in urgent.prefix(Self.comparedAtOnce) { try compare(person) }
         let known = store.searchPairs.state.withLock { $0.persons }
-        let matched = known.filter { !$0.value.others.isEmpty && $0.value.version >= before.decided }
-        let pairs = matched.sorted { $0.key < $1.key }.flatMap { person, compared -> [Conflict] in
-            guard let search = searches[person] else { return [] }
-            return compared.others.map {
+        var pairs: [Conflict] = []
+        for (person, compared) in known.filter({ !$0.value.others.isEmpty }).sorted(by: { $0.key < $1.key }) {
+            guard let search = searches[person] else { continue }
+            let others =
+                compared.version < before.decided ? try undecided(compared.others, of: person) : compared.others
+            pairs += others.map {
                 Conflict(
                     pair: SubjectBonds.Bond(person, $0), code: Self.perhapsCode, record: search.record, day: search.day)
             }
         }
         return (pairs, searches.keys.count { known[$0]?.version ?? 0 < before.version })
+    }
+
+    /// Returns earlier matches, except those that were since linked, separated or destroyed. This needs no search.
+    private func undecided(_ others: [SubjectNumber], of person: SubjectNumber) throws(StorageError) -> [SubjectNumber]
+    {
+        try store.file.read { connection in
+            let rows = SearchRows(store, connection)
+            let members = try rows.person(of: person)
+            let decided = Set(try members + members.flatMap { try rows.subject($0)?.others ?? [] })
+            return try others.compactMap { other in
+                let subjects = try rows.person(of: other)
+                guard decided.isDisjoint(with: subjects) else { return nil }
+                return try subjects.compactMap { try rows.person(describedAs: $0) }.first
+            }
+        }
     }
 
     /// Returns the persons whom `perhaps` shows, without decrypting their cards.
