@@ -171,6 +171,12 @@ final class StoredCluster {
                         moving.insert("value")
                     }
                 }
+                // The CA's certificate is signed anew, but resources trust its key.
+                if question.words.first == "resource" {
+                    #expect(
+                        try Self.publicKey(of: new["client_authority"]) == Self.publicKey(of: old["client_authority"]))
+                    moving.insert("client_authority")
+                }
                 // Release 5 compares more facts of two persons.
                 if question.words.first == "person", level ?? 1 < 5 { moving.insert("same") }
                 moving.formUnion(leftOut(of: question, old, new))
@@ -178,6 +184,14 @@ final class StoredCluster {
                 #expect(difference == nil, "\(file), \(seat.name): esep \(question.words.joined(separator: " "))")
             }
         }
+    }
+
+    /// Returns the P-256 point in a PEM certificate, which is its first bit string of 66 bytes.
+    private static func publicKey(of certificate: Reading) throws -> [UInt8] {
+        let lines = (certificate.text ?? "").split(separator: "\n").dropFirst().dropLast()
+        let bytes = Array(try #require(Data(base64Encoded: lines.joined())))
+        let header = try #require(bytes.firstRange(of: [0x03, 0x42, 0x00, 0x04]))
+        return Array(bytes[header.upperBound...].prefix(64))
     }
 
     /// Checks and returns the members in which release 5 leaves out what leads to destroyed data.
