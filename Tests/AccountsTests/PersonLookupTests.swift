@@ -48,6 +48,17 @@ struct PersonLookupTests {
         }
     }
 
+    @Test(arguments: [
+        ("Petrova Julia", "Петрова Юлия"), ("Петрова Юлия", "Petrova Julia"), ("Jakovlev Oleg", "Яковлев Олег"),
+        ("Petrova Jelena", "Петрова Елена"), ("Omarova Janel", "Омарова Жанель"),
+    ])
+    func twoNamesFindAWantedPersonByEitherReadingOfALatinJ(query: String, notice: String) throws {
+        let register = try SearchedRegister(
+            [notice, "Петрова Анна"].map { (PartyIdentity($0 + " - 1880-05-07"), true) })
+        let found = try register.persons(for: PartyIdentity(query + " - -")).all
+        #expect(found.filter(\.isUrgent).map(\.number) == [register.subjects[0]])
+    }
+
     @Test func twoWordsWithTheSameSoundListNobodyWhoHasOnlyOneOfThem() throws {
         let names = ["Ахметов Ахмет Болатұлы -", "Ахметов Ерлан Серікұлы -", "Омаров Ахмет Серікұлы -"]
         let register = try SearchedRegister(names.map { (PartyIdentity($0), false) })

@@ -22,6 +22,8 @@ package struct SoughtPerson: Sendable {
     /// True for a question without a birth date or with only two facts. It cannot spare a fact for a mistake.
     private(set) var isVague = false
     private var parts: [Part] = []
+    /// Word keys of the name with the other reading of J. One letter differs, so the name fits, but sounds different.
+    private var keysOfOtherReading: [PersonTie] = []
 
     var hasInitial: Bool { nameInitial != nil || fatherInitial != nil }
 
@@ -55,6 +57,15 @@ package struct SoughtPerson: Sendable {
             }
         }
         isVague = party.birthDay == nil || parts.count < 2
+        var other = facts
+        other.surnames += facts.surnames.compactMap(Self.otherReading)
+        other.names += facts.names.compactMap(Self.otherReading)
+        if party.birthDay == nil, other != facts { keysOfOtherReading = StatedIdentity(other, hash: hash).wordKeys }
+    }
+
+    /// Returns the key of Юлия for that of Julia, and the reverse. Stored keys always read a Latin J as Ж.
+    private static func otherReading(of key: String) -> String? {
+        ["JU": "IU", "JA": "IA", "JE": "E", "IU": "JU", "IA": "JA"][String(key.prefix(2))].map { $0 + key.dropFirst(2) }
     }
 
     init(card said: StatedIdentity, hash: ([UInt8]) -> UInt64) {
@@ -66,6 +77,7 @@ package struct SoughtPerson: Sendable {
     /// The keys under which the index has the subjects that fit (`PersonFit`).
     var keys: [SearchKeySet] {
         keysOfDifferentSounds + said.keysOfRepeatedSounds(nearBirths: nearBirths, hasYear: hasYear)
+            + [SearchKeySet(keysOfOtherReading, isListed: false)]
     }
 
     /// A pair of usual words has thousands of bearers. So with a birth date, a subject is only read if it also has that
@@ -160,6 +172,9 @@ package struct SoughtPerson: Sendable {
 extension StatedIdentity {
     /// Keys of the number and the papers. Each finds a person alone.
     package var numberKeys: [PersonTie] { (number.map { [PersonTie.number($0)] } ?? []) + papers.map(PersonTie.paper) }
+
+    /// Key of the IIN of a card that states no name.
+    package var namelessNumberKey: PersonTie? { words.isEmpty ? number.map(PersonTie.number) : nil }
 }
 
 extension PersonComparison {
