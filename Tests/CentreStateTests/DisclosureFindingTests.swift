@@ -78,6 +78,24 @@ extension ProceedingStoreTests {
         #expect(try ask("Q5", debtor) == ["IX-15"])
     }
 
+    @Test func aQueryWithAWrongFirstNameDoesNotBlockTheNextQueryAboutTheDebtor() throws {
+        let iin: [(String, Value)] = [("enforcement_no", .text("39-210")), ("person.iin", .text("850707100017"))]
+        func named(_ name: String) -> [(String, Value)] {
+            iin + [("person.surname", .text("Абенова")), ("person.name", .text(name))]
+        }
+        func ask(_ document: String, _ person: [(String, Value)]) throws -> [String] {
+            let asker: [(String, Value)] = [("sender_subject", .text("ENF-1")), ("branch", .text("CIV"))]
+            let query = almaty.register("IX-1", document, sender: "ENF-1", asker + person)
+            try fixture.send(almaty)
+            return try findings(query).filter { $0.hasPrefix("IX") }
+        }
+        almaty.register("ED-1", "E1", [("case_user", .text("ENF-1"))] + named("Асел"))
+        #expect(try ask("Q1", named("Гүлнар")) == ["IX-16"])
+        #expect(try ask("Q2", iin) == [])
+        almaty.register("ED-1", "E2", [("case_user", .text("ENF-2"))] + named("Гүлнар"))
+        #expect(try ask("Q3", iin) == ["IX-16"], "cards now describe two holders of the IIN")
+    }
+
     @Test func aTransferAbroadNeedsAStateThatProtectsDataOrTheConsentOfThisPerson() throws {
         func person(_ iin: String, _ surname: String) -> [(String, Value)] {
             [

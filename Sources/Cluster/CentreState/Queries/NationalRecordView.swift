@@ -3,8 +3,10 @@ import Law
 import Records
 import Roles
 import Storage
+import StoreBase
 import Synchronization
 import Vault
+import Wire
 
 extension NationRecord {
     init(_ record: DescribedRecord) {
@@ -82,7 +84,8 @@ final class NationalRecordView: NationView {
 
     func records(kind: String, sameSubjectAs record: NationRecord, slot: UInt16) -> [NationRecord] {
         guarded([]) {
-            guard let subject = try subject(of: record, slot: slot) else { return [] }
+            guard let own = try subject(of: record, slot: slot) else { return [] }
+            let subject = try record.kind == CardKind.exchangeQuery ? onlyHolder(ofNumberOf: own) ?? own : own
             if let known = memory.records[subject]?[kind] { return known }
             let isSearch = apply.law.searchKinds.contains(record.kind)
             let cards = try cards(about: subject, isSought: isSearch)[kind] ?? []
@@ -90,6 +93,19 @@ final class NationalRecordView: NationView {
             if isSearch { memory.records[subject, default: [:]][kind] = found }
             return found
         }
+    }
+
+    /// Returns the person whom a query by IIN alone means, from level 7 on. An earlier query with a wrong first name
+    /// gives the IIN a second holder, who does not count. Nil unless the other cards describe exactly one holder.
+    private func onlyHolder(ofNumberOf subject: SubjectNumber) throws -> SubjectNumber? {
+        guard apply.raised >= .seventh,
+            let key = try apply.subjectRows(in: .present).known(subject)?.said.namelessNumberKey
+        else { return nil }
+        let described = try apply.values(of: apply.store.blind.token(key)).map { SubjectNumber($0) }.filter {
+            try apply.kindsOfRecords(of: $0).contains { $0.kind != CardKind.exchangeQuery }
+        }
+        let holders = Set(try described.map { try apply.persons().person(of: $0) })
+        return holders.count == 1 ? holders.first : nil
     }
 
     /// Returns the anchors of the first cards of the person to whom a subject belongs, by kind.

@@ -115,7 +115,7 @@ package struct PersonOperations {
     private func withoutMistypedQueries(_ found: [StoredSubject]) -> [StoredSubject] {
         func isOnlyQueried(_ subject: StoredSubject) -> Bool {
             subject.accounts.isEmpty && !subject.records.isEmpty
-                && subject.records.allSatisfy { $0.kind == "IX-1" && $0.closures.isEmpty }
+                && subject.records.allSatisfy { $0.kind == CardKind.exchangeQuery && $0.closures.isEmpty }
         }
         let described = found.filter { !isOnlyQueried($0) }
         return described.contains { $0.facts.isCertain || $0.facts.same.contains(.number) } ? described : found
