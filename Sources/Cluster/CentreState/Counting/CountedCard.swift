@@ -7,7 +7,7 @@ package import Vault
 /// Row that a record has in the centre's fact table, derived without a store. A territory counts its own cards so.
 package struct CountedCard: CardFacts {
     private let card: CardKind
-    private let facts: [FactValue]
+    private let values: Values
     private let day: Day
     private let territory: String
     private let sender: String
@@ -30,7 +30,7 @@ package struct CountedCard: CardFacts {
     }
 
     private func fact(_ name: String) -> FactValue {
-        card.factColumns.firstIndex { $0.name == name }.map { facts[$0] } ?? .absent
+        card.factColumns.first { $0.name == name }.map { card.fact($0, of: values) } ?? .absent
     }
 
     /// Merges records with the code that the centre's applier uses.
@@ -56,7 +56,7 @@ package struct CountedCard: CardFacts {
             guard let record = preparer.merge(own, accounted: accounted, stepValues: stepValues), record.hasFactRow
             else { return nil }
             return CountedCard(
-                card: record.kind, facts: record.kind.facts(of: record.values), day: record.counted,
+                card: record.kind, values: record.values, day: record.counted,
                 territory: preparer.law.region(of: record, openedBy: territory), sender: record.sender,
                 isLate: record.isLate)
         }

@@ -51,19 +51,17 @@ package enum FactValue: Hashable, Sendable {
 
 extension CardKind {
     /// Returns the facts of a record, one for each of `factColumns`, in the same order.
-    package func facts(of values: Values) -> [FactValue] {
-        factColumns.map { column in
-            if column.storage == .textSet {
-                var words =
-                    column.path == articleParts?.path
-                    ? citationPath?.pairs(in: values) ?? [] : column.path.values(in: values).map(FactColumn.word)
-                if words.count > 1 {
-                    words = Set(words).sorted { Array($0.utf8).lexicographicallyPrecedes(Array($1.utf8)) }
-                }
-                return words.isEmpty ? .absent : .text("," + words.joined(separator: ",") + ",")
-            }
-            return values.first(column.path.field).map(FactColumn.fact) ?? .absent
+    package func facts(of values: Values) -> [FactValue] { factColumns.map { fact($0, of: values) } }
+
+    package func fact(_ column: FactColumn, of values: Values) -> FactValue {
+        guard column.storage == .textSet else { return values.first(column.path.field).map(FactColumn.fact) ?? .absent }
+        var words =
+            column.path == articleParts?.path
+            ? citationPath?.pairs(in: values) ?? [] : column.path.values(in: values).map(FactColumn.word)
+        if words.count > 1 {
+            words = Set(words).sorted { Array($0.utf8).lexicographicallyPrecedes(Array($1.utf8)) }
         }
+        return words.isEmpty ? .absent : .text("," + words.joined(separator: ",") + ",")
     }
 }
 

@@ -122,17 +122,19 @@ package struct LocalQuery {
     {
         let probes = plan.probes.map(\.plan)
         var (hasLostFacts, hasReleased) = (false, false)
-        let found = try chosen.run(counted + probes) { card in
+        // Counting these in advance is much cheaper than a second scan.
+        let byTerritory = counted.isEmpty ? [] : plan.plansByTerritory
+        let found = try chosen.run(counted + probes + byTerritory) { card in
             hasLostFacts = hasLostFacts || card.hasLostFacts
             hasReleased = hasReleased || card.isReleased
             visit(card)
         }
-        var rows = found.rows
+        var rows = Array(found.rows.dropLast(byTerritory.count))
         // A value that no list has is valid if a card of any day has it.
         let isUnproven = zip(plan.probes, rows[counted.count...]).contains { $0.needsCards && $1[0].value == 0 }
         if isUnproven, chosen.terms != nil { rows.replaceSubrange(counted.count..., with: try whole.rows(of: probes)) }
         var reading = try QueryReading(plan, rows: rows, records: counted.isEmpty ? [[]] : [], at: position, whole)
-        try reading.countTerritories(chosen)
+        try reading.countTerritories { _ throws(NodeError) in Array(found.rows.suffix(byTerritory.count)) }
         let gaps = [
             (!found.isComplete, Self.unread), (hasLostFacts && usesDerivedFact, Self.lost),
             (hasReleased, Self.released),

@@ -39,7 +39,7 @@ struct QueryReading {
         hasUnread = try NodeError.translated(store.unread.count()) > 0
         (coverage.contacts, coverage.refused) = (centre.acts.contacts, refused)
         if centre.law.current.senders.list.contains(where: { !$0.duties.isEmpty }) { try findSilentSenders(store) }
-        try countTerritories(store)
+        try countTerritories(by: store.rows)
     }
 
     /// - Parameter rows: answers to `QueryCounts.plans` of each period unless records are listed, then to the probes.
@@ -97,9 +97,9 @@ struct QueryReading {
     }
 
     /// Rates, changes and charts must know which territories have cards despite a gap.
-    mutating func countTerritories(_ store: some PlanCounter) throws(NodeError) {
-        let time = plan.groups.filter { $0.column == plan.days.column }
-        guard !counts.isEmpty, plan.request.rate || counts.count > 1 || !time.isEmpty else { return }
+    mutating func countTerritories(by count: ([CountPlan]) throws(NodeError) -> [[CountRow]]) throws(NodeError) {
+        let plans = plan.plansByTerritory
+        guard !counts.isEmpty, !plans.isEmpty else { return }
         let hasGaps = plan.days.covered.contains { days in
             guard let first = days.firstDay else { return true }
             let lacking = coverage.lacking(in: days).union(
@@ -107,12 +107,7 @@ struct QueryReading {
             return !lacking.isDisjoint(with: coverage.starts.keys)
         }
         guard hasGaps else { return }
-        let plans = plan.plans.map {
-            CountPlan(
-                kind: $0.kind, test: $0.test, accounted: nil, joins: $0.joins, measure: .rows,
-                groups: [.territory] + time.map(\.group))
-        }
-        for (period, rows) in try store.rows(of: plans).enumerated() {
+        for (period, rows) in try count(plans).enumerated() {
             counts[period].addTerritories(rows)
         }
     }
@@ -157,5 +152,18 @@ struct QueryReading {
         answer.gaps = words.gaps(omitted: Int(answer.omitted), hasUnread: hasUnread)
         answer.gaps += words.gaps(unstated: counts.map(\.total.unstated), incomparable: table.incomparable)
         return answer
+    }
+}
+
+extension QueryPlan {
+    /// Plans that `QueryReading.countTerritories` can need. Only rates and comparisons over time have any.
+    var plansByTerritory: [CountPlan] {
+        let time = groups.filter { $0.column == days.column }
+        guard request.rate || plans.count > 1 || !time.isEmpty else { return [] }
+        return plans.map {
+            CountPlan(
+                kind: $0.kind, test: $0.test, accounted: nil, joins: $0.joins, measure: .rows,
+                groups: [.territory] + time.map(\.group))
+        }
     }
 }
