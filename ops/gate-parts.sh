@@ -91,7 +91,7 @@ define_interop_parts() {
     part interop/formats 'Tests/Interop/formats Tests/WireTests/Golden' Tests/Interop/formats
     for name in 1 2 3 4; do
         part "workload/$name" "Tests/Interop/documents* Tests/Interop/workload $shared" \
-            'with_release Tests/Interop/documents --seeds 5'
+            'with_release Tests/Interop/documents --minutes 15'
     done
     part interop/alerts ops/watching ops/watching/check
     scenarios=$(Tests/Browser/pages --list | awk '$1 != "pictures" { print $1 }')
@@ -108,7 +108,9 @@ define_cluster_parts() {
     shared+=' ops/docs/operating/security.md'
     part demo "cluster/demo $shared" 'with_release with_test_clock cluster/demo'
     for drill in cluster/drills/*; do
-        if [[ $drill != *.sh ]]; then part "${drill#cluster/}" "$drill $shared" "with_release with_test_clock $drill"; fi
+        if [[ $drill == *.sh ]]; then continue; fi
+        # Only the endurance drill reads MINUTES.
+        part "${drill#cluster/}" "$drill $shared" "with_release with_test_clock env MINUTES=${MINUTES:-60} $drill"
     done
     part soak/consensus "$simulators" "ops/simulate --rung consensus --minutes ${SOAK_MINUTES:-15}"
     part soak/system "$simulators" "ops/simulate --rung system --minutes ${SOAK_MINUTES:-26}"

@@ -12,6 +12,7 @@ import shutil
 import signal
 import sys
 import tempfile
+import time
 from pathlib import Path
 
 from nodes import TODAY
@@ -69,15 +70,19 @@ def main() -> int:
     parser.add_argument("program")
     parser.add_argument("--seed", type=int, default=random.randrange(10**9), help="first seed; default: a fresh one")
     parser.add_argument("--seeds", type=int, default=1, help="number of seeds")
+    parser.add_argument("--minutes", type=int, default=0, help="run further seeds until this time has passed")
     parser.add_argument("--steps", type=int, default=1000, help="random steps for each seed")
     parser.add_argument("--only-random", action="store_true", help="omit the systematic pass")
     parser.add_argument("--replay", type=Path, help="run the steps of this file instead")
     parser.add_argument("--keep", action="store_true", help="keep the nodes' directories")
     options = parser.parse_args()
-    if options.seeds < 1 or options.steps < 0 or (options.steps == 0 and options.only_random):
+    if options.seeds < 1 or min(options.steps, options.minutes) < 0 or (options.steps == 0 and options.only_random):
         parser.error("these options leave nothing to run")
     signal.signal(signal.SIGTERM, signal.default_int_handler)
+    end = time.monotonic() + 60 * options.minutes
     results = [run(seed, options) for seed in range(options.seed, options.seed + options.seeds)]
+    while time.monotonic() < end:
+        results.append(run(options.seed + len(results), options))
     return 0 if all(results) else 1
 
 
