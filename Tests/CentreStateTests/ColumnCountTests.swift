@@ -183,6 +183,21 @@ struct ColumnCountTests {
         #expect(try fixture.judge(plans, "70 months") > 300)
     }
 
+    @Test func afterAPreloadNoFormLoadsAColumnAndLaterCardsCount() throws {
+        let fixture = try CentreFixture()
+        let almaty = try fixture.seat("KZ-75")
+        try Self.search("W1", at: almaty, in: fixture)
+        var preload = try ColumnPreload(for: fixture.plansOfAllForms("2026-02"), in: fixture.store)
+        #expect(try (0..<200).contains { _ in try !preload.step() })
+        func cached() -> [String: Set<FactCell>] {
+            fixture.store.columns.columns.tables.mapValues { Set($0.columns.keys) }
+        }
+        let preloaded = cached()
+        try Self.search("W2", at: almaty, in: fixture)
+        #expect(try fixture.judge(fixture.plansOfAllForms("2026-03"), "after a preload") > 0)
+        #expect(cached() == preloaded)
+    }
+
     @Test func theRecordsOfAPlanAreThoseThatItCounts() throws {
         let fixture = try CentreFixture()
         let (almaty, kostanay) = (try fixture.seat("KZ-75"), try fixture.seat("KZ-39"))

@@ -45,6 +45,7 @@ class Latencies(growth.Bench):
     """Records the elapsed time of every request."""
 
     def __init__(self, cluster: Cluster) -> None:
+        self.started = time.monotonic()
         nodes = {name: StoredNode(cluster, f"{name.lower()}-1") for name in ["centre", *TERRITORIES]}
         super().__init__(cluster, nodes["centre"], nodes["KZ-75"], nodes["KZ-10"])
         self.no_territory = {}
@@ -104,7 +105,19 @@ def backups(b: Latencies) -> None:
         shutil.rmtree(folder)
 
 
+def await_caches(b: Latencies) -> None:
+    """Waits until the started centre is almost idle."""
+    def is_idle() -> bool:
+        before = growth.Bench.clock(b, b.centre)
+        time.sleep(2)
+        return growth.Bench.clock(b, b.centre) - before < 400
+
+    poll(is_idle, 1)
+    print(f"the centre was idle {time.monotonic() - b.started:.0f} s after its start", flush=True)
+
+
 def measure(b: Latencies) -> None:
+    await_caches(b)
     lines = b.cluster.generate("KZ-75", 1000, seed=1000 + b.serial)
     b.cards = [json.loads(line) for line in lines.splitlines()]
     b.territory.register(lines)

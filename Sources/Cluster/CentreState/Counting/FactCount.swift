@@ -131,11 +131,27 @@ struct FactCount {
     /// Loads the columns of the plans, and calls `body` with the rows of each batch.
     private func select(for plans: [CountPlan], _ body: (Batch, Selection, RowSelector) throws -> Void) throws {
         let batches = batches(of: plans)
+        try load(cells(of: batches, plans))
+        let selector = RowSelector(columns, tables)
+        defer { columns.memory.shrink(to: min(columns.budget / 8, 128 << 20)) }
+        for batch in batches {
+            try selector.memory.scope { try body(batch, selector.select(batch.filters), selector) }
+        }
+    }
+
+    /// Returns the columns that plans read, by kind.
+    func cells(of plans: [CountPlan]) -> [String: Set<FactCell>] { cells(of: batches(of: plans), plans) }
+
+    private func cells(of batches: [Batch], _ plans: [CountPlan]) -> [String: Set<FactCell>] {
         var cells: [String: Set<FactCell>] = [:]
         for batch in batches {
             batch.filters[0].addCells(to: &cells)
             for use in batch.uses { plans[use.plan].addCells(to: &cells) }
         }
+        return cells
+    }
+
+    func load(_ cells: [String: Set<FactCell>]) throws {
         do {
             try columns.prepare(
                 cells.compactMap { kind, cells in tables[kind].map { ($0, cells) } }, source, connection)
@@ -144,12 +160,9 @@ struct FactCount {
             columns.dropAll()
             throw error
         }
-        let selector = RowSelector(columns, tables)
-        defer { columns.memory.shrink(to: min(columns.budget / 8, 128 << 20)) }
-        for batch in batches {
-            try selector.memory.scope { try body(batch, selector.select(batch.filters), selector) }
-        }
     }
+
+    var isHalfFull: Bool { columns.bytes > columns.budget / 2 }
 
     private func batches(of plans: [CountPlan]) -> [Batch] {
         var batches: [Batch] = []

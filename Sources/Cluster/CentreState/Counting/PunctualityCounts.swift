@@ -22,20 +22,24 @@ package struct PunctualityCounts {
         return law.tables.values.filter { !others.contains($0.kind) }
     }
 
+    /// - Parameter period: nil for all days.
+    func plans(for period: ReportPeriod?) -> [CountPlan] {
+        tables.map { table in
+            CountPlan(
+                kind: table.kind, test: .always, accounted: period?.days, joins: [], measure: .rows,
+                groups: [.sender, .territory, .column(.isLate)])
+        }
+    }
+
     /// Returns the senders with cards or zero reports in a period, the one with most late cards first.
     ///
     /// - Parameter territory: territory that opened the records; nil for all.
     package func list(in period: ReportPeriod, of territory: String?) throws(StorageError) -> [Line] {
-        let plans = tables.map { table in
-            CountPlan(
-                kind: table.kind, test: .always, accounted: period.days, joins: [], measure: .rows,
-                groups: [.sender, .territory, .column(.isLate)])
-        }
         var lines: [[String]: Line] = [:]
         func change(_ sender: String, _ territory: String, _ body: (inout Line) -> Void) {
             body(&lines[[sender, territory], default: Line(sender: sender, territory: territory)])
         }
-        for row in try store.count(plans).answers.joined() {
+        for row in try store.count(plans(for: period)).answers.joined() {
             guard case .text(let sender) = row.groups[0], case .text(let territory) = row.groups[1] else { continue }
             change(sender, territory) { line in
                 line.cards += Int(row.value)

@@ -6,6 +6,8 @@ import Synchronization
 final class RecordCount: Sendable {
     private let state = Mutex<(applied: UInt64, count: Int64)>((0, 0))
 
+    var latest: Int64 { state.withLock { $0.count } }
+
     func load(_ connection: Connection) throws {
         let loaded = (try CentreStore.applied(connection).number, try Self.scan(connection))
         state.withLock { $0 = loaded }

@@ -210,6 +210,7 @@ final class CentreService: SignalledNode {
         group.addTask { await returned.tendReturnedActs() }
         group.addTask { await late.tendLateCards() }
         group.addTask { await self.reports.comparePublications() }
+        group.addTask { await self.reports.preloadColumnsAsLeader() }
         group.addTask(executorPreference: BlockingThread.indexing) { await self.recordQueries.tendConflicts() }
     }
 

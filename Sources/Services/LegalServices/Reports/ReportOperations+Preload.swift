@@ -1,0 +1,38 @@
+import Admin
+import CentreState
+import Consensus
+import Law
+import NodeBase
+import Replication
+import Reports
+import Roles
+import StoreBase
+
+extension ReportOperations {
+    /// Fills the column cache whenever this node becomes the leader. Each form's first request would otherwise wait
+    /// for seconds.
+    package func preloadColumnsAsLeader() async {
+        var wasNeeded = false
+        repeat {
+            let isNeeded = acts.node.published.openTerm != nil && ColumnPreload.isUseful(in: store)
+            if isNeeded, !wasNeeded { await withTaskExecutorPreference(Self.counts) { await preloadColumns() } }
+            wasNeeded = isNeeded
+        } while (try? await Task.sleep(for: .seconds(1))) != nil
+    }
+
+    /// After a failure, the next request loads its own columns and reports the error.
+    private func preloadColumns() async {
+        let today = SystemClock.today
+        let edition = law.catalogue.edition(on: today)
+        let plans = edition.forms.flatMap { form -> [CountPlan] in
+            let period = ReportPeriod(holding: today, length: ReportSchedule.length(of: form))
+            let sections = form.sections.compactMap {
+                try? SectionCounting(section: $0, edition: edition, period: period)
+            }
+            return ((try? Self.counting(form, edition, period))?.plans ?? []) + sections.flatMap(\.plans)
+        }
+        var preload = try? ColumnPreload(for: plans, in: store)
+        // The pause lets waiting counts run.
+        while !Task.isCancelled, (try? preload?.step()) == true { try? await Task.sleep(for: .milliseconds(10)) }
+    }
+}
