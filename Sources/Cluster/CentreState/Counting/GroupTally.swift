@@ -49,7 +49,10 @@ struct GroupTally {
     }
 
     private let groups: [Group]
+    private let limit: Int
+    /// Number of lanes up to the last wanted one.
     private let stride: Int
+    private let countedLanes: Lanes
     /// Factor of each group's code. The products add up to one key.
     private let factors: [Int]
     private var places: PairNumbers
@@ -71,84 +74,66 @@ struct GroupTally {
     ) {
         precondition(groups.count <= 3, "a figure has \(groups.count) groups instead of at most 3")
         guard let possible = Int(exactly: groups.reduce(Int128(1)) { $0 * Int128($1.values.count) }) else { return nil }
-        self.groups = groups
-        stride = Lanes.bitWidth - wanted.leadingZeroBitCount + 1
+        (self.groups, self.limit) = (groups, limit)
+        stride = Lanes.bitWidth - wanted.leadingZeroBitCount
+        countedLanes = .max >> Lanes(wanted.leadingZeroBitCount)
         factors = groups.indices.map { groups[($0 + 1)...].reduce(1) { $0 * $1.values.count } }
-        let entries = Self.entries(of: selection, in: wanted, groups, factors, memory)
-        let most = min(possible, entries.count, limit + 1)
+        let entries = GroupedRows(selection: selection, wanted: wanted, groups: groups, factors: factors)
+        let entriesMost = entries.most
+        let most = min(possible, entriesMost, limit + 1)
         places = PairNumbers(firsts: possible, most: most, memory)
         (keys, present, steps) = (
             memory.buffer(most + 1), memory.buffer(most + 1), memory.buffer((most + 1) * stride)
         )
         switch measure {
         case .rows:
-            for entry in entries where places.count <= limit { add(1, at: place(of: entry), in: entry.lanes) }
+            entries.forEachBlock { count($0) }
         case .sum(let column):
-            let (codes, amounts) = (column.codes, column.values.numbers)
-            for entry in entries where places.count <= limit {
-                add(Int128(amounts[codes[Int(entry.row)]]), at: place(of: entry), in: entry.lanes)
-            }
+            let amounts = column.values.numbers
+            entries.forEachBlock { sum($0, column.codes, amounts) }
         case .distinct(let column):
-            let codes = column.codes
-            var members = PairNumbers(firsts: column.values.count, most: entries.count, memory)
-            let seen = memory.zeros(entries.count + 1, of: Lanes.self)
-            for entry in entries where places.count <= limit {
-                let (place, code) = (place(of: entry), codes[Int(entry.row)])
-                guard code != 0 else { continue }
-                let member = members.insert(code, place)
-                add(1, at: place, in: entry.lanes & ~seen[member])
-                seen[member] |= entry.lanes
-            }
+            var members = PairNumbers(firsts: column.values.count, most: entriesMost, memory)
+            let seen = LaneTable(codes: entriesMost + 1, lanes: stride, memory)
+            entries.forEachBlock { countDistinct($0, column.codes, &members, seen) }
         }
     }
 
-    /// Row in one of its groups.
-    private struct Entry {
-        var key: Int
-        var lanes: Lanes
-        var row: UInt32
+    private typealias Block = StepMemory.Buffer<GroupedRows.Entry>
+
+    // Inlined into a closure, these three loops would copy the tally for each row.
+    @inline(never) private mutating func count(_ block: Block) {
+        var next = 0
+        while next < block.count, places.count <= limit {
+            // The rows of one territory are mostly adjacent.
+            let (entry, first) = (block[next], next)
+            repeat {
+                next &+= 1
+            } while next < block.count && block[next].key == entry.key && block[next].lanes == entry.lanes
+            let place = place(of: entry)
+            add(Int128(next - first), at: place, in: entry.lanes)
+        }
     }
 
-    private static func entries(
-        of selection: Selection, in wanted: Lanes, _ groups: [Group], _ factors: [Int], _ memory: StepMemory
-    ) -> StepMemory.Buffer<Entry> {
-        let all = memory.buffer(selection.count, of: Entry.self)
-        var count = 0
-        for place in 0..<selection.count {
-            let lanes = selection.lanes[place] & wanted
-            all[count] = Entry(key: 0, lanes: lanes, row: selection.rows[place])
-            count &+= lanes == 0 ? 0 : 1
+    @inline(never) private mutating func sum(_ block: Block, _ codes: CodeColumn.Codes, _ amounts: [Int64]) {
+        for entry in block where places.count <= limit {
+            let place = place(of: entry)
+            add(Int128(amounts[codes[Int(entry.row)]]), at: place, in: entry.lanes)
         }
-        var entries = all.extracting(0..<count)
-        for (group, factor) in zip(groups, factors) {
-            let codes = group.column.codes
-            if let buckets = group.buckets {
-                for place in 0..<entries.count {
-                    entries[place].key &+= buckets[codes[Int(entries[place].row)]] &* factor
-                }
-                continue
-            }
-            guard let (members, ends) = group.elements else {
-                for place in 0..<entries.count { entries[place].key &+= codes[Int(entries[place].row)] &* factor }
-                continue
-            }
-            let total = entries.reduce(0) { $0 + ends[codes[Int($1.row)] + 1] - ends[codes[Int($1.row)]] }
-            let divided = memory.buffer(total, of: Entry.self)
-            var next = 0
-            for entry in entries {
-                let set = codes[Int(entry.row)]
-                for member in ends[set]..<ends[set + 1] {
-                    divided[next] = Entry(
-                        key: entry.key + Int(members[member]) * factor, lanes: entry.lanes, row: entry.row)
-                    next += 1
-                }
-            }
-            entries = divided
-        }
-        return entries
     }
 
-    @inline(__always) private mutating func place(of entry: Entry) -> Int {
+    @inline(never) private mutating func countDistinct(
+        _ block: Block, _ codes: CodeColumn.Codes, _ members: inout PairNumbers, _ seen: LaneTable
+    ) {
+        for entry in block where places.count <= limit {
+            let (place, code) = (place(of: entry), codes[Int(entry.row)])
+            guard code != 0 else { continue }
+            let member = members.insert(code, place)
+            add(1, at: place, in: entry.lanes & ~seen[member])
+            seen.insert(entry.lanes, at: member)
+        }
+    }
+
+    @inline(__always) private mutating func place(of entry: GroupedRows.Entry) -> Int {
         let known = places.count
         let place = places.insert(entry.key, 0)
         if place > known {
@@ -159,8 +144,8 @@ struct GroupTally {
         return place
     }
 
-    @inline(__always) private func add(_ amount: Int128, at place: Int, in lanes: Lanes) {
-        var (rises, falls) = (lanes & ~(lanes << 1), ~lanes & lanes << 1)
+    @inline(__always) private mutating func add(_ amount: Int128, at place: Int, in lanes: Lanes) {
+        var (rises, falls) = (lanes & ~(lanes << 1), ~lanes & lanes << 1 & countedLanes)
         while rises != 0 {
             steps[place &* stride &+ rises.trailingZeroBitCount] &+= amount
             rises &= rises &- 1
@@ -173,7 +158,7 @@ struct GroupTally {
 
     /// Returns the figures of each lane; nil if a sum exceeds the limit.
     func rows() -> [[CountRow]]? {
-        var rows = [[CountRow]](repeating: [], count: stride - 1)
+        var rows = [[CountRow]](repeating: [], count: stride)
         for place in 1..<places.count + 1 {
             let values = zip(groups, factors).map { $0.values[keys[place] / $1 % $0.values.count] }
             var figure: Int128 = 0

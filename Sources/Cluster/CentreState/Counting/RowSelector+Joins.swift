@@ -13,13 +13,13 @@ extension RowSelector {
         let join = joins[0]
         var test = LaneTest.matched(joins)
         if atOnce, join.keys.count == 1, join.later == nil, join.bridge == nil, let keys = keys(of: join, kind) {
-            let found = memory.zeros(keys.own[0].values.count, of: Lanes.self)
+            let found = LaneTable(codes: keys.own[0].values.count, lanes: joins.count, memory)
             memory.scope {
                 let others = select(joins.map(RowFilter.init))
                 let codes = keys.other[0].codes
-                for place in 0..<others.count { found[codes[Int(others.rows[place])]] |= others.lanes[place] }
+                for place in 0..<others.count { found.insert(others.lanes[place], at: codes[Int(others.rows[place])]) }
             }
-            found[0] = 0
+            found.excludeEmpty()
             test = .byCode(keys.own[0], found)
         }
         if join.ownTest != .always { test = combined([prepared(joins.map(\.ownTest), of: kind), test], isAll: true) }
@@ -36,9 +36,9 @@ extension RowSelector {
         guard let pairing = pair(joins, with: own, of: kind) else { return }
         let others = pairing.others
         guard let later = joins[0].later else {
-            let found = memory.zeros(pairing.slots, of: Lanes.self)
-            for place in 0..<others.count { found[Int(pairing.ofOthers[place])] |= others.lanes[place] }
-            found[0] = 0
+            let found = LaneTable(codes: pairing.slots, lanes: joins.count, memory)
+            for place in 0..<others.count { found.insert(others.lanes[place], at: Int(pairing.ofOthers[place])) }
+            found.excludeEmpty()
             for place in 0..<own.count { result[place] = found[Int(pairing.ofOwn[place])] }
             return
         }
@@ -63,14 +63,14 @@ extension RowSelector {
             return
         }
         let bridges = select([RowFilter(bridge)])
-        let (isStart, isEnd) = (
-            memory.zeros(from.values.count, of: UInt8.self), memory.zeros(to.values.count, of: Lanes.self)
-        )
+        let isStart = LaneTable(codes: from.values.count, lanes: 1, memory)
+        let isEnd = LaneTable(codes: to.values.count, lanes: joins.count, memory)
         var ends: [Int: Set<Int>] = [:]
         for place in 0..<bridges.count {
             let (start, end) = (from.codes[Int(bridges.rows[place])], to.codes[Int(bridges.rows[place])])
             guard start != 0, end != 0 else { continue }
-            (isStart[start], isEnd[end]) = (1, joins.allLanes)
+            isStart.insert(1, at: start)
+            isEnd.insert(joins.allLanes, at: end)
             ends[start, default: []].insert(end)
         }
         guard !ends.isEmpty else { return }
@@ -113,9 +113,9 @@ extension RowSelector {
         let ofOwn = codes(in: keys.own[0], of: own)
         var wanted: LaneTest?
         if Double(own.count) <= Self.selective * Double(firsts) {
-            let lanes = memory.zeros(firsts, of: Lanes.self)
-            for place in 0..<own.count { lanes[Int(ofOwn[place])] |= own.lanes[place] }
-            lanes[0] = 0
+            let lanes = LaneTable(codes: firsts, lanes: joins.count, memory)
+            for place in 0..<own.count { lanes.insert(own.lanes[place], at: Int(ofOwn[place])) }
+            lanes.excludeEmpty()
             wanted = .byCode(keys.other[0], lanes)
         }
         let others = select(joins.map(RowFilter.init), wanted: wanted)

@@ -8,7 +8,7 @@ struct Selection {
     private(set) var count = 0
 
     /// Selects from all rows of a table by the code in one column.
-    init(of rowCount: Int, _ codes: CodeColumn.Codes, _ passed: StepMemory.Buffer<Lanes>, _ memory: StepMemory) {
+    init(of rowCount: Int, _ codes: CodeColumn.Codes, _ passed: LaneTable, _ memory: StepMemory) {
         let (rows, lanes) = (memory.buffer(rowCount, of: UInt32.self), memory.buffer(rowCount, of: Lanes.self))
         var kept = 0
         // Without a branch, the time does not depend on how well the processor predicts the test.
@@ -38,7 +38,7 @@ struct Selection {
 /// Test that is prepared for the lanes of some filters.
 indirect enum LaneTest {
     /// Lanes that pass, by the code in a column. Every test of a single column becomes such a table.
-    case byCode(CodeColumn, StepMemory.Buffer<Lanes>)
+    case byCode(CodeColumn, LaneTable)
     case all([LaneTest])
     case any([LaneTest])
     /// The opposite of a test in these lanes.
@@ -115,10 +115,7 @@ final class RowSelector {
     private func ranked(_ test: LaneTest) -> [(test: LaneTest, share: Double)] {
         switch test {
         case .all(let parts): return parts.flatMap(ranked)
-        case .byCode(_, let passed):
-            var passing = 0
-            for code in 0..<passed.count { passing &+= passed[code] == 0 ? 0 : 1 }
-            return [(test, Double(passing) / Double(passed.count))]
+        case .byCode(_, let passed): return [(test, passed.estimatedShare)]
         case .any, .not, .compare, .matched: return [(test, 2)]
         }
     }
@@ -130,14 +127,14 @@ final class RowSelector {
         let ranges = filters.lanes(by: \.accounted).map { days, lanes in
             (days.map { Int64($0.lowerBound.number)...Int64($0.upperBound.number) } ?? .min ... .max, lanes)
         }
-        return byInteger(in: column(FactCell(.day), of: filters[0].kind)) { day in
+        return byInteger(in: column(FactCell(.day), of: filters[0].kind), for: filters.count) { day in
             ranges.reduce(0) { $0 | ($1.0.contains(day) ? $1.1 : 0) }
         }
     }
 
-    private func byInteger(in column: CodeColumn, _ lanes: (Int64) -> Lanes) -> LaneTest {
-        let (integers, passed) = (column.values.integers, memory.zeros(column.values.count, of: Lanes.self))
-        for code in integers.indices.dropFirst() { passed[code] = lanes(integers[code]) }
+    private func byInteger(in column: CodeColumn, for count: Int, _ lanes: (Int64) -> Lanes) -> LaneTest {
+        let (integers, passed) = (column.values.integers, LaneTable(codes: column.values.count, lanes: count, memory))
+        for code in integers.indices.dropFirst() { passed.insert(lanes(integers[code]), at: code) }
         return .byCode(column, passed)
     }
 
@@ -148,39 +145,42 @@ final class RowSelector {
         case .always, .all: return combined(parts, isAll: true)
         case .any: return combined(parts, isAll: false)
         case .not: return negated(parts[0], in: tests.allLanes)
-        case .isLate: return byInteger(in: column(FactCell(.isLate), of: kind)) { $0 == 0 ? 0 : tests.allLanes }
+        case .isLate:
+            return byInteger(in: column(FactCell(.isLate), of: kind), for: tests.count) { $0 == 0 ? 0 : tests.allLanes }
         case .present(let fact):
             let column = column(fact.cell, of: kind)
-            let passed = memory.buffer(column.values.count, of: Lanes.self)
-            passed.initialize(repeating: tests.allLanes)
-            passed[0] = 0
+            let passed = LaneTable(codes: column.values.count, lanes: tests.count, memory)
+            passed.invert(tests.allLanes)
+            passed.excludeEmpty()
             return .byCode(column, passed)
         case .isOneOf(let fact, _):
-            return isOneOf(tests.lanes(by: \.values), in: column(fact.cell, of: kind))
+            return isOneOf(tests.lanes(by: \.values), in: column(fact.cell, of: kind), for: tests.count)
         case .compare(.column(let fact), let comparison, .constant):
             let limits = Array(tests.lanes(by: \.limit))
-            return byInteger(in: column(fact.cell, of: kind)) { value in
+            return byInteger(in: column(fact.cell, of: kind), for: tests.count) { value in
                 limits.reduce(0) { $0 | (comparison.holds(value, $1.key) ? $1.value : 0) }
             }
         case .compare(let left, let comparison, let right): return .compare(left, comparison, right)
         }
     }
 
-    private func isOneOf(_ lists: [[FactValue]: Lanes], in column: CodeColumn) -> LaneTest {
+    private func isOneOf(_ lists: [[FactValue]: Lanes], in column: CodeColumn, for count: Int) -> LaneTest {
         let values = column.values.elements ?? column.values
-        let wanted = memory.zeros(values.count, of: Lanes.self)
+        let wanted = LaneTable(codes: values.count, lanes: count, memory)
         for (list, lanes) in lists {
             for value in list {
-                if case .text(let text) = value, values.form == .text { wanted[values.find(text)] |= lanes }
-                if case .integer(let number) = value, values.form == .integer { wanted[values.find(number)] |= lanes }
+                if case .text(let text) = value, values.form == .text { wanted.insert(lanes, at: values.find(text)) }
+                if case .integer(let number) = value, values.form == .integer {
+                    wanted.insert(lanes, at: values.find(number))
+                }
             }
         }
-        wanted[0] = 0
+        wanted.excludeEmpty()
         guard column.values.form == .set else { return .byCode(column, wanted) }
         let (members, ends) = (column.values.members, column.values.memberEnds)
-        let passed = memory.zeros(column.values.count, of: Lanes.self)
-        for code in passed.indices {
-            for place in ends[code]..<ends[code + 1] { passed[code] |= wanted[Int(members[place])] }
+        let passed = LaneTable(codes: column.values.count, lanes: count, memory)
+        for code in 0..<column.values.count {
+            for place in ends[code]..<ends[code + 1] { passed.insert(wanted[Int(members[place])], at: code) }
         }
         return .byCode(column, passed)
     }
@@ -188,13 +188,13 @@ final class RowSelector {
     func negated(_ test: LaneTest, in lanes: Lanes) -> LaneTest {
         guard lanes != 0 else { return test }
         guard case .byCode(_, let passed) = test else { return .not(test, in: lanes) }
-        for code in 0..<passed.count { passed[code] ^= lanes }
+        passed.invert(lanes)
         return test
     }
 
     /// Returns a test that all parts hold, or that any does. Tables for the same column become one.
     func combined(_ parts: [LaneTest], isAll: Bool) -> LaneTest {
-        var tables: [ObjectIdentifier: StepMemory.Buffer<Lanes>] = [:]
+        var tables: [ObjectIdentifier: LaneTable] = [:]
         var left: [LaneTest] = []
         for part in parts.flatMap({ part in if isAll, case .all(let inner) = part { inner } else { [part] } }) {
             guard case .byCode(let column, let passed) = part, let first = tables[ObjectIdentifier(column)] else {
@@ -202,9 +202,7 @@ final class RowSelector {
                 left.append(part)
                 continue
             }
-            for code in 0..<first.count {
-                first[code] = isAll ? first[code] & passed[code] : first[code] | passed[code]
-            }
+            first.combine(with: passed, isAll: isAll)
         }
         return left.count == 1 ? left[0] : isAll ? .all(left) : .any(left)
     }

@@ -120,7 +120,7 @@ final class ValueCodes {
     /// Senders choose values, so the start of a hash is secret. Otherwise cards could be made to fill one slot.
     private static let seed = Int64.random(in: .min ... .max)
 
-    private static func hash(_ integer: Int64) -> Int {
+    static func hash(_ integer: Int64) -> Int {
         let product = UInt64(bitPattern: integer ^ seed).multipliedFullWidth(by: 0xBF58_476D_1CE4_E5B9)
         let folded = (product.high ^ product.low) &* 0x9E37_79B9_7F4A_7C15
         return Int(truncatingIfNeeded: folded ^ folded >> 32)
