@@ -54,26 +54,37 @@ extension CentreSubjects {
     /// Greatest number of comparisons that a request makes itself.
     private static let comparedAtOnce = 20
 
-    /// Returns the first open search of each sought person.
-    func searches(_ connection: Connection) throws -> [SubjectNumber: (record: Serial, day: Day)] {
+    /// Returns the day of each sought person's first open search. The index of open entries has all these columns.
+    func searches(_ connection: Connection) throws -> [SubjectNumber: Day] {
+        var found: [SubjectNumber: Day] = [:]
         let types = store.catalogue.allAccountTypes.filter { $0.states.contains { $0.code == StoredAccount.wanted } }
-        var found: [SubjectNumber: (record: Serial, day: Day)] = [:]
-        for type in Set(types.map(\.code)).sorted() {
-            // Without the subquery, SQLite ignores the index of open entries and reads the ended ones, too.
+        for type in Set(types.map(\.code)) {
             let select = try connection.statement(
-                """
-                SELECT subject, year, serial, opened FROM account WHERE (type, scope, subject) IN (
-                    SELECT type, scope, subject FROM account
-                    WHERE type = ? AND state = ? AND is_ended = 0 AND +subject > 0)
-                """)
+                "SELECT subject, opened FROM account WHERE type = ? AND state = ? AND is_ended = 0 AND +subject > 0")
             select.bind(type, StoredAccount.wanted)
             while try select.next() {
-                let (person, day) = (SubjectNumber(UInt64(select.integer(0))), Day(Int32(select.integer(3))))
-                guard found[person].map({ day < $0.day }) ?? true else { continue }
-                found[person] = (Serial(year: UInt16(select.integer(1)), serial: UInt32(select.integer(2))), day)
+                let (person, day) = (SubjectNumber(UInt64(select.integer(0))), Day(Int32(select.integer(1))))
+                if let other = found.updateValue(day, forKey: person), other < day { found[person] = other }
             }
         }
         return found
+    }
+
+    /// Returns the record of each person's first open search.
+    private func firstNotices(of persons: [SubjectNumber]) throws(StorageError) -> [SubjectNumber: Serial] {
+        let select = """
+            SELECT year, serial FROM account WHERE subject > 0 AND subject = ? AND state = ? AND is_ended = 0
+            ORDER BY +opened, type, scope LIMIT 1
+            """
+        return try store.file.readDerived { connection in
+            var found: [SubjectNumber: Serial] = [:]
+            for person in persons {
+                found[person] = try connection.row(select, Int64(person.number), StoredAccount.wanted) {
+                    Serial(year: UInt16($0.integer(0)), serial: UInt32($0.integer(1)))
+                }
+            }
+            return found
+        }
     }
 
     /// Compares the next sought persons with others. Returns true if the next one was never compared.
@@ -116,7 +127,7 @@ extension CentreSubjects {
     /// Returns the pairs in which one person has an open search and is perhaps the other, and the number of sought
     /// persons who were not compared since the last change.
     func possiblePairs(
-        of searches: [SubjectNumber: (record: Serial, day: Day)]
+        of searches: [SubjectNumber: Day]
     ) throws(StorageError) -> (pairs: [Conflict], uncompared: Int) {
         guard store.catalogue.level >= 5 else { return ([], 0) }
         let before = store.searchPairs.state.withLock { $0 }
@@ -127,17 +138,19 @@ extension CentreSubjects {
             }
         }
         // The list begins with the oldest notices.
-        urgent.sort { (searches[$0]?.day.number ?? 0, $0) < (searches[$1]?.day.number ?? 0, $1) }
+        urgent.sort { (searches[$0]?.number ?? 0, $0) < (searches[$1]?.number ?? 0, $1) }
         for person in urgent.prefix(Self.comparedAtOnce) { try compare(person) }
         let known = store.searchPairs.state.withLock { $0.persons }
         var pairs: [Conflict] = []
-        for (person, compared) in known.filter({ !$0.value.others.isEmpty }).sorted(by: { $0.key < $1.key }) {
-            guard let search = searches[person] else { continue }
+        let matched = known.filter { !$0.value.others.isEmpty }.sorted { $0.key < $1.key }
+        let notices = try firstNotices(of: matched.map(\.key))
+        for (person, compared) in matched {
+            guard let day = searches[person], let record = notices[person] else { continue }
             let others =
                 compared.version < before.decided ? try undecided(compared.others, of: person) : compared.others
             pairs += others.map {
                 Conflict(
-                    pair: SubjectBonds.Bond(person, $0), code: Self.perhapsCode, record: search.record, day: search.day)
+                    pair: SubjectBonds.Bond(person, $0), code: Self.perhapsCode, record: record, day: day)
             }
         }
         return (pairs, searches.keys.count { known[$0]?.version ?? 0 < before.version })

@@ -9,6 +9,11 @@ import Synchronization
 /// Published reports whose figures differ from the present cards. A comparison counts every publication, so it runs
 /// in the background, and only at a node that is asked for the result.
 package final class ChangedPublications: Sendable {
+    package struct Request: Sendable {
+        fileprivate let number: Int
+        fileprivate let deadline: ContinuousClock.Instant
+    }
+
     fileprivate struct State {
         var changed: [FiledReport] = []
         /// False until a comparison has covered all publications.
@@ -27,15 +32,25 @@ package final class ChangedPublications: Sendable {
 }
 
 extension ReportOperations {
-    /// Requests a comparison, and waits half a second for it. Otherwise returns the last result.
-    package func changedPublications() async -> (periods: [(form: String, period: String)], isComplete: Bool) {
-        guard law.current.placed != FiledReports() else { return ([], true) }
-        let request = publications.state.withLock { state in
+    /// Returns nil if nothing is published.
+    package func requestComparison() -> ChangedPublications.Request? {
+        guard law.current.placed != FiledReports() else { return nil }
+        let number = publications.state.withLock { state in
             state.requested += 1
             return state.requested
         }
         publications.requests.continuation.yield()
-        for _ in 0..<50 where publications.state.withLock({ $0.served < request && !$0.isSlow }) {
+        return ChangedPublications.Request(number: number, deadline: .now + .milliseconds(500))
+    }
+
+    /// Waits for a comparison until its deadline, and returns the last result.
+    package func changedPublications(_ request: ChangedPublications.Request?) async -> (
+        periods: [(form: String, period: String)], isComplete: Bool
+    ) {
+        guard let request else { return ([], true) }
+        while ContinuousClock.now < request.deadline, !Task.isCancelled,
+            publications.state.withLock({ $0.served < request.number && !$0.isSlow })
+        {
             try? await Task.sleep(for: .milliseconds(10))
         }
         let (state, placed) = (publications.state.withLock { $0 }, law.current.placed)
@@ -75,7 +90,7 @@ extension ReportOperations {
     /// - Parameter addsOlder: true to add the changed publications that the rows lack.
     func markingChanged(_ rows: [ReportDueAnswer], addsOlder: Bool) async -> [ReportDueAnswer] {
         var rows = rows
-        for (key, text) in await changedPublications().periods {
+        for (key, text) in await changedPublications(requestComparison()).periods {
             if let place = rows.firstIndex(where: { $0.form == key && $0.period == text }) {
                 rows[place].isChanged = true
             } else if addsOlder, let period = ReportPeriod(text),

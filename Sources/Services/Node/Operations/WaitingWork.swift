@@ -21,9 +21,12 @@ struct WaitingWork {
     func answer(_ caller: Caller) async throws(NodeError) -> DeskAnswer {
         let territory = try caller.territory(asking: nil)
         let blocked = try NodeError.translated(store.personalData.blockedSubjects())
+        // The comparison runs in the background while the other lines are counted.
+        let isCompared = territory == nil && DeskAnswer.Work.changedForms.isWork(of: caller.role)
+        let comparison = isCompared ? reports.requestComparison() : nil
         var lines: [DeskAnswer.Line] = []
         for work in DeskAnswer.Work.allCases where work.isWork(of: caller.role) {
-            guard let found = try await waiting(work, caller, territory, except: blocked) else { continue }
+            guard let found = try await waiting(work, caller, territory, except: blocked, comparison) else { continue }
             lines.append(
                 DeskAnswer.Line(work, count: found.number, since: found.since?.text, isPartial: found.isPartial))
         }
@@ -34,7 +37,8 @@ struct WaitingWork {
     ///
     /// - Parameter blocked: subjects of blocked persons, whom no list names.
     private func waiting(
-        _ work: DeskAnswer.Work, _ caller: Caller, _ territory: String?, except blocked: Set<SubjectNumber>
+        _ work: DeskAnswer.Work, _ caller: Caller, _ territory: String?, except blocked: Set<SubjectNumber>,
+        _ comparison: ChangedPublications.Request?
     ) async throws(NodeError) -> PendingDecisionCounts.Count? {
         let stored = store.waiting(upTo: DeskAnswer.Line.most + 1, except: blocked)
         let today = SystemClock.today
@@ -65,7 +69,7 @@ struct WaitingWork {
             let late = try await reports.reportsDue(from: nil, to: nil).filter { $0.isLate && $0.lacks == nil }
             return Self.count(late.map { Day(text: $0.due) })
         case .changedForms:
-            let changed = await reports.changedPublications()
+            let changed = await reports.changedPublications(comparison)
             var count = PendingDecisionCounts.Count(number: changed.periods.count)
             count.isPartial = !changed.isComplete
             return count
