@@ -183,6 +183,46 @@ struct ColumnCountTests {
         #expect(try fixture.judge(plans, "70 months") > 300)
     }
 
+    @Test(arguments: [50, 1 << 40])
+    func pairsGetTheNumbersThatADictionaryGives(firsts: Int) {
+        var (dice, expected) = (Dice(seed: 3), [[Int]: Int]())
+        var pairs = PairNumbers(firsts: firsts, most: 3_000, StepMemory())
+        for _ in 0..<3_000 {
+            let pair = [dice.below(50), dice.below(30)]
+            let (found, inserted) = (pairs.find(pair[0], pair[1]), pairs.insert(pair[0], pair[1]))
+            #expect(found == expected[pair] ?? 0)
+            #expect(inserted == expected[pair] ?? expected.count + 1)
+            expected[pair] = inserted
+        }
+    }
+
+    /// The rows fill three blocks of `GroupedRows`, and most persons are in several groups.
+    @Test(arguments: [1, 3, 17, 64])
+    func thousandsOfRowsCountRightInAnyNumberOfLanes(lanes: Int32) throws {
+        let fixture = try CentreFixture()
+        let sets = try #require(fixture.store.tables["CR-2"]?.columns.first { $0.storage == .textSet })
+        let numbers = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 5000)"
+        try fixture.damage(
+            """
+            \(numbers) INSERT INTO subject(number, numbered, person) SELECT i, 0, i FROM n;
+            \(numbers)
+            INSERT INTO fact_cr_2(record, day, territory, sender, name, is_late, subject_1, \(sets.quotedName))
+            SELECT i, i % \(lanes), 'KZ-' || (i % 7), 'S', 'K' || i, 0, 1 + i % 601, ',A' || (i % 5) || ',B,' FROM n
+            """)
+        let layouts: [(CountPlan.Measure, [CountPlan.Group])] = [
+            (.rows, [.territory]), (.distinctSubjects(slot: 1), [.territory]),
+            (.distinctSubjects(slot: 1), [.territory, .elements(of: sets)]),
+        ]
+        for (measure, groups) in layouts {
+            let plans = (0..<lanes).map { day in
+                CountPlan(
+                    kind: "CR-2", test: .always, accounted: Day(day)...Day(day + 1), joins: [], measure: measure,
+                    groups: groups)
+            }
+            #expect(try fixture.judge(plans, "\(lanes) lanes") >= 7 * Int(lanes))
+        }
+    }
+
     @Test func afterAPreloadNoFormLoadsAColumnAndLaterCardsCount() throws {
         let fixture = try CentreFixture()
         let almaty = try fixture.seat("KZ-75")
