@@ -165,7 +165,7 @@ load() { # NODE [TERRITORY FIRST]
 
 load_begins() {
     rm -f "$work/enough"
-    load "$1" &
+    load "$@" &
     load_pid=$!
 }
 
