@@ -6,8 +6,9 @@ import Testing
 
 /// Checks the figures that leave the body.
 struct PublicRuleTests {
-    private static func report(_ key: String, _ rows: [FactRow]) throws -> FinishedReport {
-        let edition = try PeriodTests.edition.get()
+    private static func report(_ key: String, _ rows: [FactRow], under edition: Edition? = nil) throws -> FinishedReport
+    {
+        let edition = try edition ?? PeriodTests.edition.get()
         let counting = try FormCounting(
             form: #require(edition.form(key)), edition: edition, period: #require(ReportPeriod("2026-Q1")))
         let (tables, open) = (FactTables(rows), try PublicCounting(counting))
@@ -81,14 +82,26 @@ struct PublicRuleTests {
             (",CC-188,CC-293,", ",1,2,", "MEDIUM", "CC-188"), (",CC-188,CC-190,", ",2,", "MEDIUM", "CC-188"),
             (",CC-188,CC-192,", nil, nil, "CC-192"), (",CC-188,CC-9999,", ",1,", "ESPGRAVE", "CC-9999"),
         ] as [(String, String?, String?, String)])
-    func anOffenceCountsOnceUnderItsGravestArticle(
+    func atLevel6AnOffenceCountsOnceUnderItsGravestArticle(
         articles: String, parts: String?, severity: String?, gravest: String
     ) throws {
         let texts = ["articles_code": articles, "articles_part": parts, "severity": severity].compactMapValues(\.self)
-        let report = try Self.report("1-M", Self.cards(1, "CR-1", "KZ-10", texts))
+        let report = try Self.report(
+            "1-M", Self.cards(1, "CR-1", "KZ-10", texts), under: ReleasedLaw.catalogue(at: 6).newest)
         let own = report.figures.filter { $0.indicator == "1M.01" && $0.cut?.name == "articles.code" }
         #expect(own.map(\.territory) == [nil, "KZ-10"])
         #expect(own.allSatisfy { $0.cut?.code == gravest && $0.unscaled == 1 }, "\(own.map(\.cut?.code))")
+    }
+
+    @Test(arguments: [
+        (",CC-188/1,CC-190/3,", "GRAVE", "CC-190"), (",CC-188/3,CC-190/1,", "GRAVE", "CC-188"),
+        (",CC-188/,CC-190/3,", "GRAVE", "CC-190"), (",CC-188/2,CC-190/2,", "MEDIUM", "CC-188"),
+    ])
+    func aGravePartCountsOnlyForItsOwnArticle(pairs: String, severity: String, gravest: String) throws {
+        let texts = ["articles_code": ",CC-188,CC-190,", "articles_code_part": pairs, "severity": severity]
+        let report = try Self.report("1-M", Self.cards(1, "CR-1", "KZ-10", texts))
+        let own = report.figures.filter { $0.indicator == "1M.01" && $0.cut?.name == "articles.code" }
+        #expect(own.map(\.cut?.code) == [gravest, gravest])
     }
 
     @Test(arguments: [(1, nil), (12, "10")] as [(Int, String?)])

@@ -2,9 +2,8 @@ package import Law
 
 /// Choice of the one article under which the public sees an offence with several articles.
 ///
-/// Public counts read the articles of a card, its parts and its severity, without pairing parts with articles. So the
-/// article must have the card's severity in one of these parts. Among several such articles, the one whose mildest
-/// cited part is the gravest wins, then the one with the gravest cited part, then the first one in the Code.
+/// The article must have the card's severity in one of its cited parts. Among several such articles, the one whose
+/// mildest cited part is the gravest wins, then the one with the gravest cited part, then the first one in the Code.
 package struct GravestArticle: Sendable {
     private let articles: CodeList
     /// Severities, the mildest first.
@@ -24,7 +23,7 @@ package struct GravestArticle: Sendable {
     }
 
     /// Returns one of the codes; nil if there are none.
-    package func of(_ codes: [String], parts: [String], severity: String?) -> String? {
+    package func of(_ codes: [String], severity: String?, parts: (_ article: String) -> [String]) -> String? {
         guard codes.count > 1 else { return codes.first }
         let own = severity.flatMap(severities.firstIndex)
         func rank(_ code: String) -> (Int, Int, Int, Int) {
@@ -35,7 +34,7 @@ package struct GravestArticle: Sendable {
             let article = articles.codes[position]
             let all = Citation(article: article, part: nil, point: nil).readings(of: Self.severity)
             // A part that the article lacks reads as all its parts.
-            let cited = parts.map { Citation(article: article, part: $0, point: nil) }.filter {
+            let cited = parts(code).map { Citation(article: article, part: $0, point: nil) }.filter {
                 $0.readings(of: Self.severity) != all
             }
             let readings = cited.isEmpty ? all : cited.flatMap { $0.readings(of: Self.severity) }

@@ -17,6 +17,8 @@ package struct PublicCounting: Sendable {
         var use: PlanUse
         var choice: GravestArticle
         var severity: String?
+        /// False before level 7, where any cited part can belong to any article.
+        var hasPairs: Bool
     }
 
     private struct Place: Hashable {
@@ -80,13 +82,17 @@ package struct PublicCounting: Sendable {
                 var whole = try planner.plan(source, binder: binder)
                 whole.groups = [.territory, .column(try binder.column(path))]
                 let part = binder.kind.field(path.field)?.members.first { $0.path == "part" && $0.isFact }
-                if let part {
+                let pairs = binder.kind.articleParts.flatMap { $0.path.field == path.field ? $0 : nil }
+                if let pairs {
+                    whole.groups.append(.column(pairs))
+                } else if let part {
                     whole.groups.append(.column(try binder.column(FieldPath(field: path.field, member: part.number))))
                 }
                 for (word, test) in tests {
                     var plan = whole
                     plan.test = whole.test.and(test)
-                    articlePlans.append(ArticlePlan(plan: plan, use: use, choice: choice, severity: word))
+                    articlePlans.append(
+                        ArticlePlan(plan: plan, use: use, choice: choice, severity: word, hasPairs: pairs != nil))
                 }
             }
         }
@@ -126,7 +132,11 @@ package struct PublicCounting: Sendable {
                     // The value of a set is written as `,A,B,`.
                     if case .text(let set) = group { set.split(separator: ",").map(String.init) } else { [] }
                 }
-                let code = own.choice.of(sets[0], parts: sets.count > 1 ? sets[1] : [], severity: own.severity)
+                let cited = sets.count > 1 ? sets[1] : []
+                let code = own.choice.of(sets[0], severity: own.severity) { article in
+                    guard own.hasPairs else { return cited }
+                    return cited.map(ArticlePairs.split).filter { $0.article == article }.map(\.part)
+                }
                 return CountRow(groups: [row.groups[0], code.map { .text($0) } ?? .absent], value: row.value)
             }
             tally.take(chosen, for: own.use)
