@@ -38,6 +38,7 @@ struct ListCostTests {
             INSERT INTO account SELECT '3', 'a' || n, 0, 2026, n, 0, 'WANTED', n % 2, 1, NULL, 2, 0 FROM other;
             INSERT INTO account_event(type, scope, record, part, effect, state, subject, day, year, serial, stamp,
                 cancelled) SELECT '3', 'a' || n, n, 0, 1, 'WANTED', 0, 1, 2026, n, 0, 0 FROM other;
+            INSERT INTO candidate SELECT n, 9003, 50, 0, NULL, NULL FROM other;
             INSERT INTO amendment SELECT n, n, 2026, n, 0 FROM other;
             INSERT INTO fact_wn_1(record, day, territory, sender, name, is_late)
                 SELECT n, 0, 'KZ-75', 'POLICE', '', 1 FROM other;
@@ -104,6 +105,16 @@ struct ListCostTests {
             #expect(try list(.init(body: "COURT-1")) == [9_001, 9_003])
             #expect(try list(.init(territory: "KZ-10", body: "POLICE")).isEmpty)
             #expect(try list(.init(limit: 2)) == [1, 2])
+        }
+    }
+
+    @Test func similarRecordsSkipLessSimilarOnes() throws {
+        try fixture.damage(
+            "INSERT INTO candidate VALUES(9001, 9002, 90, 0, NULL, NULL), (9001, 9003, 90, 0, NULL, NULL)")
+        try expectConstantCost { () throws in
+            let first = try fixture.store.candidates(of: nil, limit: 1)
+            let rest = try fixture.store.candidates(of: nil, after: first.last?.sortKey, limit: 2)
+            #expect((first + rest).map(\.sortKey) == [[90, 9_001, 9_002], [90, 9_001, 9_003], [50, 1, 9_003]])
         }
     }
 

@@ -199,6 +199,8 @@ extension CentreStore {
                 anchor = record.integer(0)
             }
             let ofRecord = anchor == nil ? "" : "AND (first = ?1 OR second = ?1)"
+            // The few pairs of one record are found by its anchor, and then sorted.
+            let likeness = anchor == nil ? "likeness" : "+likeness"
             // The inner query chooses the pairs, so that only their records are read.
             let rows = try connection.statement(
                 """
@@ -206,8 +208,8 @@ extension CentreStore {
                     pair.likeness, pair.day, pair.verdict, pair.first, pair.second
                 FROM (SELECT * FROM candidate
                         WHERE (verdict IS NULL OR verdict <> ?3) \(ofRecord)
-                            AND (likeness < ?4 OR likeness = ?4 AND (first, second) > (?5, ?6))
-                        ORDER BY likeness DESC, first, second LIMIT ?2) AS pair
+                            AND \(likeness) <= ?4 AND (+likeness < ?4 OR (first, second) > (?5, ?6))
+                        ORDER BY \(likeness) DESC, first, second LIMIT ?2) AS pair
                     CROSS JOIN record AS one ON one.at = pair.first CROSS JOIN record AS other ON other.at = pair.second
                 ORDER BY pair.likeness DESC, pair.first, pair.second
                 """)

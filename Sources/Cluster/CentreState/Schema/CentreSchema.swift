@@ -172,14 +172,15 @@ extension CentreSchema {
             number INTEGER PRIMARY KEY, key BLOB NOT NULL, open_from INTEGER NOT NULL, at INTEGER NOT NULL);
         """
 
-    /// Indexes for searches of the journal by time, which then need not read the table, for messages of the outbox, and
-    /// for open findings. They are created at each opening and are no step, so that a node of an earlier release can
-    /// still open a copy of the file.
+    /// Indexes for searches of the journal by time, which then need not read the table, for messages of the outbox, for
+    /// open findings and for similar records. They are created at each opening and are no step, so that a node of an
+    /// earlier release can still open a copy of the file.
     static let laterIndexes = [
         "CREATE INDEX IF NOT EXISTS journal_of_time ON journal(stamp, action, officer)",
         "CREATE INDEX IF NOT EXISTS journal_of_outbox ON journal(at) WHERE \(CentreOutbox.isMessage)",
         // Without the column `withdrawn`, a count of open findings would look up each of them in the table.
         "CREATE INDEX IF NOT EXISTS finding_open ON finding(raised, withdrawn) WHERE withdrawn IS NULL",
+        "CREATE INDEX IF NOT EXISTS candidate_of_likeness ON candidate(likeness DESC)",
     ]
 
     /// Limits of the data on a territory's line.
