@@ -196,7 +196,7 @@ struct ColumnCountTests {
         }
     }
 
-    /// The rows fill three blocks of `GroupedRows`, and most persons are in several groups.
+    /// The rows fill three blocks of `GroupedRows`, and need several threads. Most persons are in several groups.
     @Test(arguments: [1, 3, 17, 64])
     func thousandsOfRowsCountRightInAnyNumberOfLanes(lanes: Int32) throws {
         let fixture = try CentreFixture()
@@ -213,13 +213,28 @@ struct ColumnCountTests {
             (.rows, [.territory]), (.distinctSubjects(slot: 1), [.territory]),
             (.distinctSubjects(slot: 1), [.territory, .elements(of: sets)]),
         ]
-        for (measure, groups) in layouts {
-            let plans = (0..<lanes).map { day in
+        let plans = layouts.flatMap { measure, groups in
+            (0..<lanes).map { day in
                 CountPlan(
                     kind: "CR-2", test: .always, accounted: Day(day)...Day(day + 1), joins: [], measure: measure,
                     groups: groups)
             }
-            #expect(try fixture.judge(plans, "\(lanes) lanes") >= 7 * Int(lanes))
+        }
+        #expect(try fixture.judge(plans, "\(lanes) lanes") >= 7 * plans.count)
+    }
+
+    @Test(arguments: [5, 1_000])
+    func aSelectionOfFewOrManyRowsIsSortedWithItsLanes(count: Int) {
+        let (memory, column) = (StepMemory(), CodeColumn(ValueCodes(.integer)))
+        for value in 1...1_000 { _ = column.values.insert(Int64(value)) }
+        for row in 0..<count { column.set(row * 2 % 3, at: row) }
+        let passed = LaneTable(codes: column.values.count, lanes: 64, memory)
+        for code in 0..<3 { passed.insert(1 << Lanes(code), at: code) }
+        memory.scope {
+            let sorted = Selection(Selection(of: count, column.codes, passed, memory), sortedBy: column, memory)
+            let rows = sorted.rows.map { Int($0) }
+            #expect(rows == (0..<count).sorted { column.codes[$0] < column.codes[$1] })
+            #expect(Array(sorted.lanes) == rows.map { Lanes(1) << column.codes[$0] })
         }
     }
 

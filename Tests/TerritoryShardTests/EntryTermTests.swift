@@ -45,7 +45,7 @@ struct EntryTermTests {
         func scanned(_ terms: [RecordTerm]?) throws -> [EntryIndex] {
             var scan = try KindScan(of: "CR-1", withAnyOf: terms, in: bench.store)
             var found: [EntryIndex] = []
-            while let rows = try scan.next() { found += rows.map(\.at.index) }
+            while let rows = try scan.next() { found += try scan.read(rows).map(\.at.index) }
             return found
         }
         let all = (1...710).filter { Fixture.draft($0).kind == "CR-1" }.map { EntryIndex($0) }

@@ -4,7 +4,7 @@ package import Storage
 package import StoreBase
 
 /// Reads the documents of one kind from the territory's logs, in short transactions.
-package struct KindScan {
+package struct KindScan: Sendable {
     private let store: TerritoryStore
     private let kind: String
     /// Packed addresses that are left to read, ascending.
@@ -26,8 +26,8 @@ package struct KindScan {
         ranges = ArraySlice(wanted.ranges)
     }
 
-    /// Returns the next candidates; nil at the end. An entry is linked if its record has other entries or a notice.
-    package mutating func next() throws(StorageError) -> [(at: LogAddress, bytes: [UInt8], isLinked: Bool)]? {
+    /// Returns the next candidates; nil at the end.
+    package mutating func next() throws(StorageError) -> [LogAddress]? {
         guard let range = ranges.popFirst() else { return nil }
         let limit = 256
         let found = try store.candidates(
@@ -35,6 +35,12 @@ package struct KindScan {
             after: LogAddress(packed: range.lowerBound - 1), isNewestFirst: false, limit: limit
         ).filter { range.contains($0.packed) }
         if found.count == limit { ranges.insert(found[limit - 1].packed + 1..<range.upperBound, at: ranges.startIndex) }
+        return found
+    }
+
+    /// Reads candidates. An entry is linked if its record has other entries or a notice.
+    package func read(_ found: [LogAddress]) throws(StorageError) -> [(at: LogAddress, bytes: [UInt8], isLinked: Bool)]
+    {
         let select = """
             SELECT bytes, EXISTS(SELECT 1 FROM amendments WHERE record = ?1)
                 OR EXISTS(SELECT 1 FROM notices WHERE text = CAST(?1 AS TEXT))

@@ -14,9 +14,11 @@ extension CardFacts {
         case .always:
             return true
         case .all(let parts):
-            return parts.allSatisfy(passes)
+            for part in parts where !passes(part) { return false }
+            return true
         case .any(let parts):
-            return parts.contains(where: passes)
+            for part in parts where passes(part) { return true }
+            return false
         case .not(let part):
             return !passes(part)
         case .present(let column):
@@ -47,7 +49,8 @@ extension CardFacts {
 
     /// Returns the rows in which the record counts: one, or one for each element of a set.
     package func keys(in groups: [CountPlan.Group]) -> [[FactValue]] {
-        groups.reduce([[]]) { keys, group in
+        var keys: [[FactValue]] = [[]]
+        for group in groups {
             let values: [FactValue] =
                 switch group {
                 case .territory: [value(.territory)]
@@ -60,8 +63,13 @@ extension CardFacts {
                 case .pairs(let column, let pairs):
                     Set(elements(column).compactMap(pairs.value)).map { $0.isEmpty ? .absent : .text($0) }
                 }
-            return keys.flatMap { key in values.map { key + [$0] } }
+            if values.count == 1 {
+                for place in keys.indices { keys[place].append(values[0]) }
+            } else {
+                keys = keys.flatMap { key in values.map { key + [$0] } }
+            }
         }
+        return keys
     }
 
     private func elements(_ column: FactColumn) -> [String] {

@@ -1,5 +1,4 @@
 import Accounts
-import Dispatch
 import Law
 import Records
 import Storage
@@ -187,19 +186,11 @@ struct CentreIndexRebuild {
         let slices = stride(from: 0, to: entries.count, by: length).map { start in
             entries[start..<min(start + length, entries.count)]
         }
-        let found = Mutex<[Int: Result<Rows, StorageError>]>([:])
-        DispatchQueue.concurrentPerform(iterations: slices.count) { place in
-            let result: Result<Rows, StorageError>
-            do throws(StorageError) {
-                result = .success(try store.file.read { try rows(of: slices[place], in: store, $0) })
-            } catch {
-                result = .failure(error)
-            }
-            found.withLock { $0[place] = result }
+        let found = try slices.concurrentMap { slice throws(StorageError) in
+            try store.file.read { try rows(of: slice, in: store, $0) }
         }
         var all = Rows()
-        for (_, result) in found.withLock({ $0 }).sorted(by: { $0.key < $1.key }) {
-            let rows = try result.get()
+        for rows in found {
             all.documents += rows.documents
             all.terms += rows.terms
         }

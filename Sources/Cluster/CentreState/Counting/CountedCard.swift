@@ -5,13 +5,18 @@ package import StoreBase
 package import Vault
 
 /// Row that a record has in the centre's fact table, derived without a store. A territory counts its own cards so.
-package struct CountedCard: CardFacts {
+package final class CountedCard: CardFacts, Sendable {
     private let card: CardKind
     private let values: Values
     private let day: Day
     private let territory: String
     private let sender: String
     package let isLate: Bool
+
+    private init(_ record: DescribedRecord, territory: String) {
+        (card, values, day) = (record.kind, record.values, record.counted)
+        (self.territory, sender, isLate) = (territory, record.sender, record.isLate)
+    }
 
     package var kind: String { card.code }
 
@@ -34,7 +39,7 @@ package struct CountedCard: CardFacts {
     }
 
     /// Merges records with the code that the centre's applier uses.
-    package struct Reader {
+    package struct Reader: Sendable {
         private let preparer: CentrePreparer
         private let territory: String
 
@@ -55,10 +60,7 @@ package struct CountedCard: CardFacts {
             }
             guard let record = preparer.merge(own, accounted: accounted, stepValues: stepValues), record.hasFactRow
             else { return nil }
-            return CountedCard(
-                card: record.kind, values: record.values, day: record.counted,
-                territory: preparer.law.region(of: record, openedBy: territory), sender: record.sender,
-                isLate: record.isLate)
+            return CountedCard(record, territory: preparer.law.region(of: record, openedBy: territory))
         }
     }
 }

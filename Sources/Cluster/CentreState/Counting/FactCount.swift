@@ -63,9 +63,8 @@ struct FactCount {
         var uses: [(plan: Int, lane: Int)] = []
     }
 
-    /// Measure and groups of a plan.
+    /// Groups of a plan, and the limit for their combinations.
     private struct Layout: Hashable {
-        var measure: CountPlan.Measure
         var groups: [CountPlan.Group]
         var rowsMost: Int
     }
@@ -75,27 +74,31 @@ struct FactCount {
         var answers = [[CountRow]](repeating: [], count: plans.count)
         try select(for: plans) { batch, selection, selector in
             let kind = batch.filters[0].kind
-            let layouts = Dictionary(grouping: batch.uses) {
-                Layout(
-                    measure: plans[$0.plan].measure, groups: plans[$0.plan].groups, rowsMost: plans[$0.plan].rowsMost)
-            }
-            for (layout, uses) in layouts {
-                let rows = selector.memory.scope {
-                    GroupTally(
-                        selection, lanes: uses.reduce(0) { $0 | 1 << Lanes($1.lane) },
+            for (measure, uses) in Dictionary(grouping: batch.uses, by: { plans[$0.plan].measure }) {
+                let layouts = Dictionary(grouping: uses) {
+                    Layout(groups: plans[$0.plan].groups, rowsMost: plans[$0.plan].rowsMost)
+                }
+                let requests = layouts.map { layout, uses in
+                    GroupTally.Request(
+                        lanes: uses.reduce(0) { $0 | 1 << Lanes($1.lane) },
                         groups: layout.groups.map { .init($0, selector.column($0.cell, of: kind)) },
-                        measure: Self.measure(layout.measure, of: kind, selector),
-                        limit: layout.rowsMost * uses.count, selector.memory
-                    )?.rows()
+                        limit: layout.rowsMost * uses.count)
                 }
-                guard let rows else {
-                    guard case .sum(let column) = layout.measure else {
-                        throw StorageError.sumTooLarge(kind: kind, field: "", largest: nil)
+                let results = selector.memory.scope {
+                    GroupTally.rows(
+                        for: requests, in: selection, measure: Self.measure(measure, of: kind, selector),
+                        selector.memory)
+                }
+                for (uses, rows) in zip(layouts.values, results) {
+                    guard let rows else {
+                        guard case .sum(let column) = measure else {
+                            throw StorageError.sumTooLarge(kind: kind, field: "", largest: nil)
+                        }
+                        let largest = try record(withLargest: column, of: kind, in: selection, selector)
+                        throw StorageError.sumTooLarge(kind: kind, field: column.name, largest: largest)
                     }
-                    let largest = try record(withLargest: column, of: kind, in: selection, selector)
-                    throw StorageError.sumTooLarge(kind: kind, field: column.name, largest: largest)
+                    for use in uses { answers[use.plan] = rows[use.lane] }
                 }
-                for use in uses { answers[use.plan] = rows[use.lane] }
             }
         }
         return answers

@@ -63,15 +63,34 @@ struct GroupTally {
     /// from some month on changes one number, not one for each month.
     private let steps: StepMemory.Buffer<Int128>
 
-    /// Counts the rows of a selection. Returns nil if the combinations of the groups do not fit into a key.
-    ///
-    /// - Parameters:
-    ///   - wanted: lanes to count.
-    ///   - groups: at most three.
-    ///   - limit: number of combinations beyond which the count stops.
-    init?(
-        _ selection: Selection, lanes wanted: Lanes, groups: [Group], measure: Measure, limit: Int, _ memory: StepMemory
-    ) {
+    struct Request {
+        var lanes: Lanes
+        /// At most three.
+        var groups: [Group]
+        /// Number of combinations beyond which the count stops.
+        var limit: Int
+    }
+
+    /// Returns the figures of each request by lane; nil if its sums or its keys are too large.
+    static func rows(
+        for requests: [Request], in selection: Selection, measure: Measure, _ memory: StepMemory
+    ) -> [[[CountRow]]?] {
+        var rows = selection
+        if case .distinct(let column) = measure { rows = Selection(selection, sortedBy: column, memory) }
+        guard requests.count > 1, rows.count > 4_096 else {
+            return requests.map { request in memory.scope { GroupTally(request, rows, measure, memory)?.rows() } }
+        }
+        // The threads only read the selection and the columns.
+        nonisolated(unsafe) let shared = (requests: requests, rows: rows, measure: measure)
+        return Array(requests.indices).concurrentMap { place in
+            let own = StepMemory()
+            return own.scope { GroupTally(shared.requests[place], shared.rows, shared.measure, own)?.rows() }
+        }
+    }
+
+    /// Returns nil if the combinations of the groups do not fit into a key.
+    private init?(_ request: Request, _ selection: Selection, _ measure: Measure, _ memory: StepMemory) {
+        let (wanted, groups, limit) = (request.lanes, request.groups, request.limit)
         precondition(groups.count <= 3, "a figure has \(groups.count) groups instead of at most 3")
         guard let possible = Int(exactly: groups.reduce(Int128(1)) { $0 * Int128($1.values.count) }) else { return nil }
         (self.groups, self.limit) = (groups, limit)
@@ -79,8 +98,7 @@ struct GroupTally {
         countedLanes = .max >> Lanes(wanted.leadingZeroBitCount)
         factors = groups.indices.map { groups[($0 + 1)...].reduce(1) { $0 * $1.values.count } }
         let entries = GroupedRows(selection: selection, wanted: wanted, groups: groups, factors: factors)
-        let entriesMost = entries.most
-        let most = min(possible, entriesMost, limit + 1)
+        let most = min(possible, limit + 1, possible <= selection.count ? possible : entries.most)
         places = PairNumbers(firsts: possible, most: most, memory)
         (keys, present, steps) = (
             memory.buffer(most + 1), memory.buffer(most + 1), memory.buffer((most + 1) * stride)
@@ -92,13 +110,15 @@ struct GroupTally {
             let amounts = column.values.numbers
             entries.forEachBlock { sum($0, column.codes, amounts) }
         case .distinct(let column):
-            var members = PairNumbers(firsts: column.values.count, most: entriesMost, memory)
-            let seen = LaneTable(codes: entriesMost + 1, lanes: stride, memory)
-            entries.forEachBlock { countDistinct($0, column.codes, &members, seen) }
+            let latest = memory.buffer(most + 1, of: Counted.self)
+            latest.initialize(repeating: (0, 0))
+            entries.forEachBlock { countDistinct($0, column.codes, latest) }
         }
     }
 
     private typealias Block = StepMemory.Buffer<GroupedRows.Entry>
+    /// Latest code of a place, and the lanes that have counted it. The rows are sorted by code.
+    private typealias Counted = (code: UInt32, lanes: Lanes)
 
     // Inlined into a closure, these three loops would copy the tally for each row.
     @inline(never) private mutating func count(_ block: Block) {
@@ -122,14 +142,16 @@ struct GroupTally {
     }
 
     @inline(never) private mutating func countDistinct(
-        _ block: Block, _ codes: CodeColumn.Codes, _ members: inout PairNumbers, _ seen: LaneTable
+        _ block: Block, _ codes: CodeColumn.Codes, _ latest: StepMemory.Buffer<Counted>
     ) {
+        // A loop without branches overlaps its cache misses.
+        for next in 0..<block.count { block[next].code = UInt32(truncatingIfNeeded: codes[Int(block[next].row)]) }
         for entry in block where places.count <= limit {
-            let (place, code) = (place(of: entry), codes[Int(entry.row)])
-            guard code != 0 else { continue }
-            let member = members.insert(code, place)
-            add(1, at: place, in: entry.lanes & ~seen[member])
-            seen.insert(entry.lanes, at: member)
+            let place = place(of: entry)
+            guard entry.code != 0 else { continue }
+            let seen = latest[place].code == entry.code ? latest[place].lanes : 0
+            add(1, at: place, in: entry.lanes & ~seen)
+            latest[place] = (entry.code, seen | entry.lanes)
         }
     }
 
@@ -157,7 +179,7 @@ struct GroupTally {
     }
 
     /// Returns the figures of each lane; nil if a sum exceeds the limit.
-    func rows() -> [[CountRow]]? {
+    private func rows() -> [[CountRow]]? {
         var rows = [[CountRow]](repeating: [], count: stride)
         for place in 1..<places.count + 1 {
             let values = zip(groups, factors).map { $0.values[keys[place] / $1 % $0.values.count] }

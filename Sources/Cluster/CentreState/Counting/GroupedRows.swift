@@ -5,6 +5,8 @@ struct GroupedRows {
         var key: Int
         var lanes: Lanes
         var row: UInt32
+        /// Code in the measured column. Only a distinct count fills it in.
+        var code: UInt32 = 0
     }
 
     let selection: Selection

@@ -1,40 +1,6 @@
 import Law
 import Reports
 
-/// Rows of a table that pass at least one of some filters, and the lanes of these filters.
-struct Selection {
-    let rows: StepMemory.Buffer<UInt32>
-    let lanes: StepMemory.Buffer<Lanes>
-    private(set) var count = 0
-
-    /// Selects from all rows of a table by the code in one column.
-    init(of rowCount: Int, _ codes: CodeColumn.Codes, _ passed: LaneTable, _ memory: StepMemory) {
-        let (rows, lanes) = (memory.buffer(rowCount, of: UInt32.self), memory.buffer(rowCount, of: Lanes.self))
-        var kept = 0
-        // Without a branch, the time does not depend on how well the processor predicts the test.
-        for row in 0..<rowCount {
-            let left = passed[codes[row]]
-            rows[kept] = UInt32(truncatingIfNeeded: row)
-            lanes[kept] = left
-            kept &+= left == 0 ? 0 : 1
-        }
-        (self.rows, self.lanes, count) = (rows, lanes, kept)
-    }
-
-    /// Keeps each row in the lanes that `passed` returns for its place in the selection and its row number.
-    @inline(__always) mutating func keep(_ passed: (_ place: Int, _ row: Int) -> Lanes) {
-        var kept = 0
-        for place in 0..<count {
-            let row = rows[place]
-            let left = lanes[place] & passed(place, Int(row))
-            rows[kept] = row
-            lanes[kept] = left
-            kept &+= left == 0 ? 0 : 1
-        }
-        count = kept
-    }
-}
-
 /// Test that is prepared for the lanes of some filters.
 indirect enum LaneTest {
     /// Lanes that pass, by the code in a column. Every test of a single column becomes such a table.

@@ -17,7 +17,7 @@ package protocol OfficeCards {
     func clearValues(of numbers: [String], for caller: Caller) throws(NodeError) -> [JSONValue]
 }
 
-package struct OfficeCard {
+package struct OfficeCard: Sendable {
     let opening: LogAddress
     let facts: CountedCard
     /// True if a person's data are restricted or destroyed.

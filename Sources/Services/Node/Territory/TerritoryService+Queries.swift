@@ -49,35 +49,50 @@ extension TerritoryService: OfficeCards {
     func scan(_ kind: CardKind, withAnyOf terms: [RecordTerm]?, visit: (OfficeCard) -> Void) throws(NodeError) -> Bool {
         let law = law.current
         let reader = CountedCard.Reader(of: node.seat.territory, law, blind: files.blind, opening: node.opener)
-        let needsRecord = kind.hasSealedFacts || !kind.stepFields.isEmpty
         var scan = try NodeError.translated(KindScan(of: kind.code, withAnyOf: terms, in: node.store))
         var isComplete = true
-        while let rows = try NodeError.translated(scan.next()) {
+        while let first = try NodeError.translated(scan.next()) {
             guard !Task.isCancelled, !stopping.isStopped else {
                 throw NodeError(.stopping, "Nothing was counted.", remedy: "Repeat the query.")
             }
-            for (at, bytes, isLinked) in rows {
-                do throws(NodeError) {
-                    let entry = try decode(bytes, at: at)
-                    guard case .document(let document) = entry.body, document.act.opens, document.kind == kind.code
-                    else { continue }
-                    if isLinked || needsRecord || !law.personal.matters(of: document.record).isEmpty {
-                        let record = try read(opening: at)
-                        if record?.documents.contains(where: \.isUnread) != false { isComplete = false }
-                        if let record, let card = try card(of: record, at: at, reader) { visit(card) }
-                        continue
-                    }
-                    // Most records are one entry with plaintext facts, and need no decryption.
-                    let plain = ReadDocument(at: at, stamp: entry.stamp, isSuspect: false, entry: document, opened: [])
-                    let facts = reader.card(of: [plain], accounted: Day(milliseconds: entry.stamp.milliseconds))
-                    if let facts { visit(OfficeCard(opening: at, facts: facts)) }
-                } catch {
-                    guard error.isDamage else { throw error }
-                    isComplete = false
-                }
+            var blocks = [first]
+            while blocks.count < 4, let next = try NodeError.translated(scan.next()) { blocks.append(next) }
+            let results = try blocks.concurrentMap { [scan] block throws(NodeError) in
+                try cards(of: kind, in: NodeError.translated(scan.read(block)), reader, law)
             }
+            for card in results.flatMap(\.cards) { visit(card) }
+            isComplete = isComplete && results.allSatisfy(\.isComplete)
         }
         return isComplete
+    }
+
+    private func cards(
+        of kind: CardKind, in rows: [(at: LogAddress, bytes: [UInt8], isLinked: Bool)], _ reader: CountedCard.Reader,
+        _ law: NationLaw
+    ) throws(NodeError) -> (cards: [OfficeCard], isComplete: Bool) {
+        let needsRecord = kind.hasSealedFacts || !kind.stepFields.isEmpty
+        var (cards, isComplete): ([OfficeCard], Bool) = ([], true)
+        for (at, bytes, isLinked) in rows {
+            do throws(NodeError) {
+                let entry = try decode(bytes, at: at)
+                guard case .document(let document) = entry.body, document.act.opens, document.kind == kind.code
+                else { continue }
+                if isLinked || needsRecord || !law.personal.matters(of: document.record).isEmpty {
+                    let record = try read(opening: at)
+                    if record?.documents.contains(where: \.isUnread) != false { isComplete = false }
+                    if let record, let card = try card(of: record, at: at, reader) { cards.append(card) }
+                    continue
+                }
+                // Most records are one entry with plaintext facts, and need no decryption.
+                let plain = ReadDocument(at: at, stamp: entry.stamp, isSuspect: false, entry: document, opened: [])
+                let facts = reader.card(of: [plain], accounted: Day(milliseconds: entry.stamp.milliseconds))
+                if let facts { cards.append(OfficeCard(opening: at, facts: facts)) }
+            } catch {
+                guard error.isDamage else { throw error }
+                isComplete = false
+            }
+        }
+        return (cards, isComplete)
     }
 
     /// Returns nil unless the record counts at this opening. A partner or another territory can have an earlier one.
