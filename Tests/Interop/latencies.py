@@ -112,7 +112,8 @@ def await_caches(b: Latencies) -> None:
         time.sleep(2)
         return growth.Bench.clock(b, b.centre) - before < 400
 
-    poll(is_idle, 1)
+    if not any(is_idle() for _ in range(1800)):
+        raise Failure("the centre is still busy an hour after its start")
     print(f"the centre was idle {time.monotonic() - b.started:.0f} s after its start", flush=True)
 
 
