@@ -37,8 +37,8 @@ class StoredNode(Node):
         self.cluster, self.directory = cluster, f"{cluster.folder}/{name}"
         self.log, self.url = self.directory + ".log", f"http://127.0.0.1:{free_port()}"
         cluster.run("node", "address", "--http", self.url.removeprefix("http://"), "--data", self.directory)
-        self.start()
         cluster.nodes.append(self)
+        self.start()
 
 
 class Latencies(growth.Bench):
