@@ -10,7 +10,7 @@ import esep
 /// `ESEP_RELEASED=3.1.0 ops/test --filter ReleasedTests` writes the list of the present program.
 struct ReleasedTests {
     private static let folder = "Tests/Released"
-    private static let files = ["0.1.0", "3.0.0", "4.0.0", "5.0.0", "6.0.0"].map { "\(folder)/\($0).txt" }
+    private static let files = ["0.1.0", "3.0.0", "4.0.0", "5.0.0", "6.0.0", "7.0.0"].map { "\(folder)/\($0).txt" }
     static let newRelease = ProcessInfo.processInfo.environment["ESEP_RELEASED"]
 
     private static func present() throws -> Promises {

@@ -10,8 +10,9 @@ import Testing
             .reduce(0xcbf2_9ce4_8422_2325) { ($0 ^ UInt64($1)) &* 0x100_0000_01b3 }
     }
 
-    /// If this fails, a file of `Editions` has changed, and `Released/6` lacks the released one. Never change a sum.
-    @Test func earlierLevelsHaveTheReleasedFiles() {
+    /// If this fails, a file of `Editions` has changed, and `Released/7` lacks the released one. Never change a sum.
+    @Test func releasedLevelsHaveTheReleasedFiles() {
+        #expect(ReleasedLaw.sources(at: 7).map(Self.sum) == [0x28e5_31ba_a310_be55])
         #expect(ReleasedLaw.sources(at: 6).map(Self.sum) == [0x975e_d621_8b51_40fc])
         #expect(ReleasedLaw.sources(at: 5).map(Self.sum) == [0x6fb4_b4ab_c967_8d54])
         #expect(ReleasedLaw.sources(at: 4).map(Self.sum) == [0xd50e_522b_da16_15b3])

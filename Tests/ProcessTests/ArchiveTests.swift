@@ -5,10 +5,14 @@ import Testing
 extension ProcessTests {
     /// Opens the stores of released programs with the current one (`Tests/Archive/make` writes the archives).
     @Suite(.serialized) struct Archives {
-        static let files = ["0.1.0", "2.0.0", "3.0.0", "4.0.0", "5.0.0", "6.0.0"].map { "Tests/Archive/\($0).tar.gz" }
+        static let files =
+            ["0.1.0", "2.0.0", "3.0.0", "4.0.0", "5.0.0", "6.0.0"].map { "Tests/Archive/\($0).tar.gz" } + [
+                "Tests/Archive/7.0.0.tar.xz"
+            ]
 
         @Test func whatTheLastReleaseStoredOpensWholeAndGoesOn() throws {
-            #expect(try Repository.files(under: "Tests/Archive", suffix: ".tar.gz") == Self.files)
+            let found = try [".tar.gz", ".tar.xz"].flatMap { try Repository.files(under: "Tests/Archive", suffix: $0) }
+            #expect(found == Self.files)
             try Self.open(StoredCluster(#require(Self.files.last)))
         }
 
