@@ -16,11 +16,15 @@ extension ProcessTests {
             try Self.open(StoredCluster(#require(Self.files.last)))
         }
 
+        @Test func whatThePreviousReleaseStoredOpensWholeAndGoesOn() throws {
+            try Self.open(StoredCluster(#require(Self.files.dropLast().last)))
+        }
+
         @Test func whatTheFirstReleaseStoredOpensWholeAndGoesOn() throws { try Self.open(StoredCluster(Self.files[0])) }
 
         @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
         func whatTheOtherReleasesStoredOpensWholeAndGoesOn() throws {
-            for file in Self.files.dropFirst().dropLast() { try Self.open(StoredCluster(file)) }
+            for file in Self.files.dropFirst().dropLast(2) { try Self.open(StoredCluster(file)) }
         }
 
         /// The clocks are 500 days ahead, so the certificates of the archive have ended, and the last entry no longer
