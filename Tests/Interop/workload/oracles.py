@@ -87,9 +87,15 @@ def check_validity(state, step, before, after):
         nodes = [step["at"], *OFFICES]
         return next((node for node in nodes if OFFICES.get(node, "") == record["fields"].get("region")), "other")
 
-    def errors(record):
-        card = state.document(as_new_card(state, record))
+    def errors_with(record, stated):
+        card = state.document(as_new_card(state, record) | stated)
         return content_errors(state.network.nodes[office(record)].call("documents", card, check="only")[1])
+
+    def errors(record):
+        # A record does not tell whether intake filled in a value or the sender stated it, such as the mark for minors.
+        stated = {path: value for path, value in record["fields"].items() if path in FILLED}
+        found = errors_with(record, {})
+        return found & errors_with(record, stated) if found and stated else found
 
     # Conflicts are resolved one by one, so the record can be incomplete in between.
     if "fields" in before and not conflicts(after) and (found := errors(after)):
