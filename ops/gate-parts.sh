@@ -104,7 +104,7 @@ define_interop_parts() {
 
 define_cluster_parts() {
     local drill range simulators='Tests/Support ops/simulate'
-    local shared='cluster/*.* cluster/one-time-code Tests/Interop/*.py Tests/Support/Shims ops/clients'
+    local shared='cluster/*.* cluster/one-time-code Tests/Interop/nodes.py Tests/Support/Shims ops/clients'
     shared+=' ops/docs/operating/security.md'
     part demo "cluster/demo $shared" 'with_release with_test_clock cluster/demo'
     for drill in cluster/drills/*; do
