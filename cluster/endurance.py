@@ -174,6 +174,11 @@ def sample(node: Node) -> Sample:
     }
 
 
+def client_seconds() -> float:
+    """Returns the processor time of the commands that have ended. The nodes are still running, so they do not count."""
+    return sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
+
+
 def judge(name: str, samples: list[Sample]) -> bool:
     """Compares the medians of the second and the last quarter of the run. Caches fill in the first quarter."""
     quarter = len(samples) // 4
@@ -181,6 +186,8 @@ def judge(name: str, samples: list[Sample]) -> bool:
         {key: statistics.median(one[key] for one in part) for key in part[0]}
         for part in (samples[quarter : 2 * quarter], samples[-quarter:])
     )
+    # The commands do the same work in each round, so their cost shows how the machine's speed has changed.
+    slowdown = late["client seconds"] / early["client seconds"]
     limits = {
         # Stored data can be in the page caches, the index and the columns.
         "memory MiB": early["memory MiB"] + 16 + 3 * (late["data MiB"] - early["data MiB"]),
@@ -189,7 +196,7 @@ def judge(name: str, samples: list[Sample]) -> bool:
         "descriptors": early["descriptors"] + 16,
         # A write-ahead log restarts at 32 MiB at the latest.
         "WAL MiB": 40,
-        "CPU ms per request": early["CPU ms per request"] * 1.5 + 0.1,
+        "CPU ms per request": early["CPU ms per request"] * slowdown * 1.5 + 0.1,
     }
     for key, limit in limits.items():
         mark = "" if late[key] <= limit else " GROWS"
@@ -208,13 +215,19 @@ def main(program: str, folder: str, minutes: float) -> None:
         end, number = time.monotonic() + 60 * minutes, 0
         while (begun := time.monotonic()) < end or number < 4:
             number += 1
+            spent = client_seconds()
             load.round(number)
             time.sleep(max(0, begun + ROUND_SECONDS - time.monotonic()))
             for node, taken in samples.items():
-                taken.append(sample(node))
+                taken.append(sample(node) | {"client seconds": client_seconds() - spent})
                 taken[-1]["CPU ms per request"] = (taken[-1]["CPU ms"] - taken[-2]["CPU ms"]) / load.requests
             if number % 6 == 0:
-                print(f"    {number} rounds of {load.requests} requests", flush=True)
+                leader, clients = (
+                    statistics.median(one[key] for one in samples[load.centre][-6:])
+                    for key in ("CPU ms per request", "client seconds")
+                )
+                costs = f"CPU ms each: {leader:.1f} at the leader, {1000 * clients / load.requests:.1f} in clients"
+                print(f"    {number} rounds of {load.requests} requests; {costs}", flush=True)
         verdicts = [judge(Path(node.directory).name, taken[1:]) for node, taken in samples.items()]
         if not all(verdicts):
             sys.exit("a resource grows beyond what the stored data explain")

@@ -103,14 +103,16 @@ define_interop_parts() {
 }
 
 define_cluster_parts() {
-    local drill range simulators='Tests/Support ops/simulate'
-    local shared='cluster/*.* cluster/one-time-code Tests/Interop/nodes.py Tests/Support/Shims ops/clients'
+    local drill inputs range simulators='Tests/Support ops/simulate'
+    local shared='cluster/*.* cluster/one-time-code Tests/Support/Shims ops/clients'
     shared+=' ops/docs/operating/security.md'
-    part demo "cluster/demo $shared" 'with_release with_test_clock cluster/demo'
+    part demo "cluster/demo $shared :!cluster/endurance.py" 'with_release with_test_clock cluster/demo'
     for drill in cluster/drills/*; do
         if [[ $drill == *.sh ]]; then continue; fi
+        inputs=':!cluster/endurance.py'
+        if [[ $drill == *endurance ]]; then inputs=Tests/Interop/nodes.py; fi
         # Only the endurance drill reads MINUTES.
-        part "${drill#cluster/}" "$drill $shared" "with_release with_test_clock env MINUTES=${MINUTES:-60} $drill"
+        part "${drill#cluster/}" "$drill $shared $inputs" "with_release with_test_clock env MINUTES=${MINUTES:-60} $drill"
     done
     part soak/consensus "$simulators" "ops/simulate --rung consensus --minutes ${SOAK_MINUTES:-15}"
     part soak/system "$simulators" "ops/simulate --rung system --minutes ${SOAK_MINUTES:-26}"
