@@ -169,6 +169,55 @@ import Wire
         #expect(try late().isEmpty, "no block of the person is left")
     }
 
+    /// Registers a late card with the id of the newest record at another territory, and joins the two.
+    private func joinLateCard(to document: String) throws {
+        kostanay.register("CR-2", document, Self.ali.fields + [("status", .text("ACCU"))])
+        try fixture.send(kostanay)
+        #expect(try late().count == 1)
+        let numbers = try fixture.rows("SELECT year, serial FROM record ORDER BY serial DESC").map {
+            Serial(year: UInt16($0[0]) ?? 0, serial: UInt32($0[1]) ?? 0)
+        }
+        #expect(try fixture.act(.join(numbers[1], numbers[0])) == .recorded)
+    }
+
+    /// The leader restricts a late card a moment after its arrival, so an officer's decision can come in between.
+    @Test(arguments: [Level.sixth, .newest], [false, true])
+    func aLiftedRestrictionEndsAlthoughALateCardWasJoinedOrReassigned(level: Level, isJoined: Bool) throws {
+        let tests = try LateCardTests(at: level)
+        let fixture = tests.fixture
+        try tests.register("W1")
+        try tests.act(.block, 1, try tests.parts())
+        if isJoined {
+            try tests.joinLateCard(to: "W1")
+        } else {
+            try tests.register("W2")
+            let card = try fixture.number(of: "W2")
+            #expect(try fixture.act(.part([card], of: fixture.subject(of: "W2"), to: nil)) == .recorded)
+        }
+        #expect(try tests.late().isEmpty)
+        try tests.act(.unblock, 1)
+        if level == .sixth {
+            #expect(try fixture.rows("SELECT 1 FROM late_card WHERE block IS NULL").count == 1, "as in release 6")
+            try fixture.raise()
+        }
+        try tests.register("W3")
+        #expect(try tests.late().isEmpty)
+    }
+
+    @Test func aRecordIsLateOnceALateCardIsJoinedToIt() throws {
+        try register("W1")
+        let first = try parts()
+        try register("W2")
+        let kept = try number("W2")
+        try act(.block, 1, first)
+        try joinLateCard(to: "W2")
+        #expect(try late() == ["1: \(kept)"])
+        try act(.block, 2, try fixture.store.personalData.lateCards().flatMap(\.line.parts))
+        for number: UInt32 in [1, 2] { try act(.unblock, number) }
+        try register("W3")
+        #expect(try late().isEmpty)
+    }
+
     @Test func aCardIsLateOnceACorrectionPutsABlockedPersonOnIt() throws {
         let wrong = StatedPerson("Петренко Олег Иванович", birth: "1881-01-09", iin: "800507100025")
         try register("W1")

@@ -23,6 +23,7 @@ extension CentreApply {
         if raised < .sixth, level >= .sixth { try RecordTermIndex(apply: self).begin() }
         if raised < .sixth, level >= .sixth { try AccountTerritoryIndex(apply: self).begin() }
         if raised < .seventh, level >= .seventh { try judge.beginValidatingCorrected() }
+        if raised < .seventh, level >= .seventh { try RestrictionPropagation(apply: self).forgetAllAbsentPersons() }
         try FactTable.rename(law.tables, for: level, in: connection)
         self.raise(to: level)
         try decisions.makeTables()

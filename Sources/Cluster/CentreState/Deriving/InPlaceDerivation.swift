@@ -186,7 +186,9 @@ struct InPlaceDerivation: ApplyComponent {
             return (former, former)
         }
         let cause = PersonLinker.Cause(anchor: anchor, at: LogAddress(packed: anchor), place: nil)
-        return (former, try apply.personLinker.link(record, previous: record, by: cause))
+        let subjects = try apply.personLinker.link(record, previous: record, by: cause)
+        try RestrictionPropagation(apply: apply).noteRelinked(anchor)
+        return (former, subjects)
     }
 
     /// Lists the records whose accounts or proceedings read a record that has changed.

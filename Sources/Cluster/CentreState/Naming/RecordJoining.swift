@@ -47,6 +47,7 @@ struct RecordJoining: ApplyComponent {
         let territories = try apply.placing.unite(
             common, openedBy: territory(of: joined), with: kept.hasCommonID ? nil : territory(of: kept))
         for document in joined.documents { try move(document, to: kept) }
+        try RestrictionPropagation(apply: apply).noteRelinked(joined.anchor, into: kept.anchor)
         if let opening = joined.documents.first(where: { $0.entry.act.opens }) {
             for territory in territories { try apply.placing.follow(opening.entry, in: territory, before) }
         }
@@ -60,6 +61,7 @@ struct RecordJoining: ApplyComponent {
         }
         try remove(early, into: other)
         for document in early.documents { try move(document, to: kept) }
+        try RestrictionPropagation(apply: apply).noteRelinked(anchor, into: other)
     }
 
     private func record(_ number: Serial) throws -> CentreReading.Record? {

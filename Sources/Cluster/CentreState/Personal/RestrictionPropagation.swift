@@ -3,6 +3,7 @@ import Law
 import Records
 package import Storage
 import StoreBase
+import Wire
 
 /// Propagates a restriction or a destruction to other cards about the same person (level 4).
 ///
@@ -279,19 +280,46 @@ struct RestrictionPropagation: ApplyComponent {
             if canBeLate(record, id) { try postpone(anchor, before: place) }
             return
         }
+        if try forgetAbsentPersons(of: anchor) { return try noteVisiblePersons(of: anchor, id: id, record.kind) }
+        if canBeLate(record, id) { try note(anchor, besides: former) }
+    }
+
+    /// Checks a late card again if it has lost a subject before its restriction, other than by a correction.
+    ///
+    /// - Parameter successor: record that has the card's entries after a join.
+    func noteRelinked(_ anchor: Int64, into successor: Int64? = nil) throws {
+        guard apply.level >= .seventh, !law.nation.personal.matters.isEmpty, try forgetAbsentPersons(of: anchor),
+            let stored = try apply.reading.record(successor ?? anchor),
+            let record = try apply.reading.describe(stored, apply.preparer)
+        else { return }
+        try findDestroyed(beside: apply.slots(of: stored.anchor).values)
+        try noteVisiblePersons(of: stored.anchor, id: stored.id, record.kind)
+    }
+
+    /// Deletes the rows that `noteRelinked` left below level 7.
+    func forgetAllAbsentPersons() throws {
+        let anchors = try connection.rows("SELECT DISTINCT record FROM late_card WHERE block IS NULL") { $0.integer(0) }
+        for anchor in anchors { _ = try forgetAbsentPersons(of: anchor) }
+    }
+
+    /// Returns true if a person who is no longer on the card was waiting for a restriction. The leader could never
+    /// commit it, so all later cards of that person would be late.
+    private func forgetAbsentPersons(of anchor: Int64) throws -> Bool {
         let delete = try connection.statement(
             """
             DELETE FROM late_card WHERE record = ?1 AND block IS NULL
                 AND subject NOT IN (SELECT subject FROM party WHERE record = ?1)
             """)
         try delete.run(anchor)
-        if connection.changes > 0 {
-            try apply.feedChanges.note(anchor)
-            let parts = law.nation.personal.closures(of: id).flatMap(\.parts)
-            let stored = try CentreReading(store: store, connection: connection).record(anchor)
-            return try note(anchor, except: stored.map { try persons(hiddenBy: parts, in: $0, record.kind) } ?? [])
-        }
-        if canBeLate(record, id) { try note(anchor, besides: former) }
+        guard connection.changes > 0 else { return false }
+        try apply.feedChanges.note(anchor)
+        return true
+    }
+
+    private func noteVisiblePersons(of anchor: Int64, id: RecordID, _ kind: CardKind) throws {
+        let parts = law.nation.personal.closures(of: id).flatMap(\.parts)
+        let stored = try CentreReading(store: store, connection: connection).record(anchor)
+        try note(anchor, except: stored.map { try persons(hiddenBy: parts, in: $0, kind) } ?? [])
     }
 
     /// Returns all subjects of the persons to whom these belong, also subjects whose data are destroyed.

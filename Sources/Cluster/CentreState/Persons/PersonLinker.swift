@@ -366,5 +366,6 @@ extension CentreApply {
         try accounts.deriveCaused(
             by: record, anchor: anchor, previous: record, subjects: Set(former.values).union(subjects.values))
         try judge.judgeAgain(record, anchor: anchor, subjects: subjects)
+        try RestrictionPropagation(apply: self).noteRelinked(anchor)
     }
 }

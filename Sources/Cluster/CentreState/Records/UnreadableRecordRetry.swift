@@ -117,6 +117,7 @@ struct UnreadableRecordRetry: ApplyComponent {
         try apply.proceedings.update(after: record, previous: nil, anchor: anchor)
         // An act on a person could not reach the card before.
         try RestrictionPropagation(apply: apply).note(record, anchor: anchor, id: stored.id)
+        try RestrictionPropagation(apply: apply).noteRelinked(anchor)
     }
 }
 
