@@ -143,7 +143,7 @@ struct ApprovalsPage: Page {
     private static let until = Labels(en: "expires after", kk: "жарамды мерзімі:", ru: "действует до")
     private static let approve = Labels(en: "Approve", kk: "Келісу", ru: "Согласиться")
     private static let withdraw = Labels(en: "Withdraw", kk: "Қайтарып алу", ru: "Отозвать")
-    private static let reject = Labels(en: "Reject", kk: "Қайтарып алу", ru: "Отозвать")
+    private static let reject = Labels(en: "Reject", kk: "Қабылдамау", ru: "Отклонить")
 }
 
 extension ApprovalAnswer {
