@@ -161,27 +161,46 @@ def may_end(card, notice):
     return day <= str(TODAY) and not (day and day < start) and not (stated and start and stated != start)
 
 
+def person_query(fields):
+    known = {key: fields.get("person." + key) for key in ("iin", "surname", "name")}
+    known = {key: value for key, value in known.items() if value not in (None, "unknown")}
+    return {"iin": known["iin"]} if "iin" in known else known
+
+
+def corrected_queries(state, name, fields):
+    """Yields a query for the person after each accepted correction of a record."""
+    for step in state.steps:
+        if step.get("record") == name and step["do"] in CORRECTIONS and step["status"] < 300:
+            fields = ({} if step["do"] == "whole" else fields) | step["body"].get("fields", step["body"])
+            yield person_query(fields)
+
+
 def check_wanted(state, names):
     """A notice that nobody has ended, cancelled, reassigned or destroyed is found by the person that it names."""
     live = {name: state.notices[name] for name in state.notices if state.national[name]["state"] == "accounted"}
     ends = [(state.plain(fields.get("start_ref")), fields) for fields in live.values()]
     ended = {name for name, fields in ends if may_end(fields, live.get(name, {}))} | state.reassigned
     results = {}
-    for name in (one for one in names if one in live and one not in ended):
-        record, fields = state.national[name], live[name]
-        if record["kind"] != "WN-1" or fields["kind"] == "ZERO" or "destroyed" in restrictions(record):
-            continue
-        known = {key: fields.get("person." + key, "unknown") for key in ("iin", "surname", "name")}
-        known = {key: value for key, value in known.items() if value != "unknown"}
-        if not known and fields.get("person.identity_kind") == "EST" and not record["findings"]:
-            state.fail("a wanted person stays wanted", "the notice names nobody", fields, name)
-        query = {"iin": known["iin"]} if "iin" in known else known
+
+    def is_missed(query):
         if str(query) not in results:
             results[str(query)] = state.network.centre.call("persons/find", WHY | query)
         status, result = results[str(query)]
         # A name such as "-" is no valid query.
-        if status == 200 and result["wanted"]["state"] == "no_open_search":
-            state.fail("a wanted person stays wanted", list(query), json.dumps(result, ensure_ascii=False), name)
+        return status == 200 and result["wanted"]["state"] == "no_open_search"
+
+    for name in (one for one in names if one in live and one not in ended):
+        record, fields = state.national[name], live[name]
+        if record["kind"] != "WN-1" or fields["kind"] == "ZERO" or "destroyed" in restrictions(record):
+            continue
+        query = person_query(fields)
+        if not query and fields.get("person.identity_kind") == "EST" and not record["findings"]:
+            state.fail("a wanted person stays wanted", "the notice names nobody", fields, name)
+        # A restriction can hide a corrected identity before it was ever read.
+        others = corrected_queries(state, name, fields) if restrictions(record) else []
+        if is_missed(query) and all(map(is_missed, others)):
+            result = json.dumps(results[str(query)][1], ensure_ascii=False)
+            state.fail("a wanted person stays wanted", list(query), result, name)
 
 
 # At the end
