@@ -179,9 +179,9 @@ class Network:
         return self.centre.get("officers", nodes.ACT | who | {"verb": "add"})
 
     def session(self, login):
-        """Returns the session of a data protection officer."""
-        if login not in self.officers:
-            self.officers[login] = self.centre.sign_in(self.add_officer(login, "dpo"))
+        """Signs in a new data protection officer, because a restart ends sessions, and a one-time code works once."""
+        login += str(len(self.officers))
+        self.officers[login] = self.centre.sign_in(self.add_officer(login, "dpo"))
         return self.officers[login]
 
     def is_online(self, name):
