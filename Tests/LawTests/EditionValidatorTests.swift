@@ -49,6 +49,16 @@ import Testing
         #expect(defects.filter { $0.reason.hasPrefix("the rate 2027 of mci") }.count == count)
     }
 
+    @Test(arguments: [
+        (#""CR-1":["registred_at"]"#, "did you mean registered_at?"),
+        (#""CR-1":["victims_count"]"#, "registered_at"), (#""CR1":["registered_at"]"#, "did you mean CR-1?"),
+    ])
+    mutating func aTermStartWithoutEffectIsADefect(entry: String, remedy: String) throws {
+        try change("envelope.json", #""CR-1":["registered_at"]"#, to: entry)
+        let found = defects.filter { $0.file == "envelope.json" }
+        #expect(found.map { $0.remedy.contains(remedy) } == [true], "\(found)")
+    }
+
     /// Cards of an earlier register need codes of former laws, such as the articles of the former Criminal Code.
     @Test mutating func anEditionCanBeginBeforeThoseOfTheProgram() throws {
         let day = Day(year: 1998, month: 1, day: 1)

@@ -58,6 +58,7 @@ package struct EditionValidator {
                     found += brokenForms.isEmpty ? unread : unread.filter { $0.file != "forms.json" }
                 }
                 found += try collisions(in: edition, NameValidator(files: loader.files)) + brokenForms
+                found += try TermStartValidator(loader: loader, edition: edition, base: base).defects()
             }
         } catch {
             found.append(error)
