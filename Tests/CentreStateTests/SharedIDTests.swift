@@ -286,8 +286,12 @@ import Wire
 
     private let act = Decision.Act(number: "12-o", date: Day(20_000), basis: "CPC art. 187", officer: "operator")
 
-    private func transfer(_ record: StoredRecord, to territory: String) throws -> OwnOutcome {
-        try fixture.own(.control(.transferred(RecordTransfer(record: record.id, to: territory, act: act))))
+    @discardableResult
+    private func transfer(_ record: StoredRecord, to territory: String, releases: Bool = false) throws -> OwnOutcome {
+        let holders = try fixture.store.holders(of: record.anchor).holders
+        let dots = holders.filter { releases && $0.territory != territory }.map(\.dot)
+        let transfer = RecordTransfer(record: record.id, to: territory, releases: dots, act: act)
+        return try fixture.own(.control(.transferred(transfer)))
     }
 
     @Test func aTerritoryNeverReceivesASecondRecordWithOneId() throws {
@@ -401,6 +405,47 @@ import Wire
             let rows = try fixture.rows("SELECT record FROM \(table)")
             #expect(rows == Array(repeating: [kept], count: 3), "\(table)")
         }
+    }
+
+    /// Returns the openings whose numbers a territory received with a transfer.
+    private func numberedOpenings(_ territory: TestTerritory) throws -> [Int64] {
+        try downlink(territory).compactMap { item in
+            guard case .held(let held) = item else { return nil }
+            return held.opening.packed
+        }
+    }
+
+    @Test(arguments: [false, true]) func aJoinSendsTheOtherCardToPresentHoldersAlone(isReleased: Bool) throws {
+        let (kept, joined) = (try record(try search(astana, "Абенова")), try record(try search(almaty, "Бекова")))
+        try transfer(joined, to: "KZ-79", releases: isReleased)
+        _ = try join(kept, joined)
+        #expect(try entries(shymkent).contains(LogAddress(packed: kept.anchor)))
+        #expect(try numberedOpenings(shymkent) == [joined.anchor])
+        #expect(try entries(almaty).contains(LogAddress(packed: kept.anchor)) == !isReleased)
+        try expectEqualRowsElsewhere()
+    }
+
+    @Test func aJoinedRecordReturnsToAFormerHolderWithoutASecondNumber() throws {
+        let (kept, joined) = (try record(try search(astana, "Абенова")), try record(try search(almaty, "Бекова")))
+        _ = try join(kept, joined)
+        try transfer(kept, to: "KZ-71", releases: true)
+        try transfer(kept, to: "KZ-75")
+        #expect(try fixture.store.holders(of: kept.anchor).territories == ["KZ-71", "KZ-75"])
+        #expect(try numberedOpenings(almaty) == [])
+    }
+
+    @Test func aNewHolderOfAJoinedRecordGetsItsNumberedCardFirst() throws {
+        // The card that arrives last is the older one.
+        let late = almaty.register("CR-1", "1", [("victims_count", .integer(2))])
+        astana.register("CR-1", "2", [])
+        let early = astana.register("CR-1", "1", [("victims_count", .integer(3))])
+        for territory in [astana, almaty] { try fixture.send(territory) }
+        let (kept, joined) = (try record(early), try record(late))
+        try #require(joined.documents[0].stamp < kept.documents[0].stamp)
+        _ = try join(kept, joined)
+        try transfer(kept, to: "KZ-79")
+        #expect(try entries(shymkent).map(\.packed) == [kept.anchor, joined.anchor])
+        #expect(try numberedOpenings(shymkent) == [kept.anchor])
     }
 
     @Test func aCancelledRecordIsNotJoined() throws {

@@ -43,6 +43,7 @@ struct RecordJoining: ApplyComponent {
         }
         try withdrawFindings(between: kept, joined)
         let before = apply.preparer
+        let lacking = try apply.sharing.holdersLacking(kept.anchor, afterJoining: joined.anchor)
         try remove(joined, into: kept.anchor)
         let territories = try apply.placing.unite(
             common, openedBy: territory(of: joined), with: kept.hasCommonID ? nil : territory(of: kept))
@@ -51,6 +52,7 @@ struct RecordJoining: ApplyComponent {
         if let opening = joined.documents.first(where: { $0.entry.act.opens }) {
             for territory in territories { try apply.placing.follow(opening.entry, in: territory, before) }
         }
+        try apply.sharing.sendKept(kept, to: lacking)
         return nil
     }
 

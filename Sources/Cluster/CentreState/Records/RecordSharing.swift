@@ -38,10 +38,33 @@ struct RecordSharing: ApplyComponent {
             try apply.downlinks.send(entry: document.at, to: holder)
         }
         guard opens, !holders.contains(author.territory) else { return }
+        known.add(author.territory, dot: document.at)
+        // A join can bring an opening whose territory was released.
+        if apply.level >= .seventh, !known.territories.contains(author.territory) { return }
         for one in record.documents where apply.authors[one.at.author]?.territory != author.territory {
             try apply.downlinks.send(entry: one.at, to: author.territory)
         }
         try shareCardsNaming(record.anchor)
+    }
+
+    /// Returns the territories that would hold only a part of two joined records. Call it before the join.
+    /// `sendToHolders` serves the others: the holders of the kept record, and those that hold the other by an opening.
+    func holdersLacking(_ kept: Int64, afterJoining joined: Int64) throws -> [String] {
+        guard apply.level >= .seventh else { return [] }
+        let served = try holders(kept, entries(of: kept)).territories
+        return try CentreStore.transferred(joined, connection).territories.filter { !served.contains($0) }
+    }
+
+    /// Sends the entries that a record had before a join, and the cards that name it. Without a number of their own,
+    /// a node adds them to the record that it has (`separated`).
+    func sendKept(_ kept: CentreReading.Record, to territories: [String]) throws {
+        guard !territories.isEmpty else { return }
+        for territory in territories where apply.hasDownlink(territory) {
+            for one in kept.documents where apply.authors[one.at.author]?.territory != territory {
+                try apply.downlinks.send(entry: one.at, to: territory)
+            }
+        }
+        try shareCardsNaming(kept.anchor)
     }
 
     // MARK: One record
@@ -86,13 +109,16 @@ struct RecordSharing: ApplyComponent {
         let insert = try connection.statement("INSERT OR IGNORE INTO holding(record, at, territory) VALUES(?, ?, ?)")
         try insert.run(anchor, dot.packed, territory)
         try apply.placing.received(anchor, in: territory)
+        if try wasReleased(territory, from: anchor) { try send(.regained, anchor, to: territory) }
+    }
+
+    private func wasReleased(_ territory: String, from anchor: Int64) throws -> Bool {
         // An entry, or a row of `holding`, tells whose hold was released.
-        let wasReleased = try connection.holds(
+        try connection.holds(
             """
             SELECT 1 FROM released LEFT JOIN holding USING(record, at) LEFT JOIN author ON number = released.at >> 40
             WHERE released.record = ? AND coalesce(holding.territory, author.territory) = ?
             """, anchor, territory)
-        if wasReleased { try send(.regained, anchor, to: territory) }
     }
 
     private func release(_ dot: LogAddress, of anchor: Int64) throws {
@@ -105,10 +131,16 @@ struct RecordSharing: ApplyComponent {
         // Until the numbers arrive, a node would show the entries as part of its other record with this id.
         let hasNamesake = try law.nation.detectsAllConflicts && apply.placing.namesake(of: anchor, in: territory) != nil
         if hasNamesake { try sendNumbers(of: anchor, entries, to: territory) }
-        for entry in entries.sorted(by: { ($0.opens ? 0 : 1, $0.stamp, $0.at) < ($1.opens ? 0 : 1, $1.stamp, $1.at) })
+        // A node splits a joined record unless the numbered opening is its first one (`separated`). A former holder
+        // already has a number, which can belong to another opening.
+        let openings = entries.filter(\.opens)
+        let numbered = apply.level >= .seventh && openings.count > 1 ? openings.first?.at : nil
+        func rank(_ entry: RecordEntry) -> Int { entry.at == numbered ? 0 : entry.opens ? 1 : 2 }
+        for entry in entries.sorted(by: { (rank($0), $0.stamp, $0.at) < (rank($1), $1.stamp, $1.at) })
         where apply.authors[entry.at.author]?.territory != territory {
             try apply.downlinks.send(entry: entry.at, to: territory)
         }
+        if numbered != nil, try wasReleased(territory, from: anchor) { return }
         if !hasNamesake { try sendNumbers(of: anchor, entries, to: territory) }
     }
 
