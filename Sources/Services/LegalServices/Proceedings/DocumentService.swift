@@ -189,12 +189,14 @@ extension DocumentService {
         let record = ShownRecord(amendment.target, amendment.record)
         let opening = amendment.record.documents[0].at
         let keys = try fixedKeys(of: amendment.record)
+        let decided = try decidedFields(of: amendment.record)
         let drafted = drafters.using { drafter -> Drafter.Drafted in
             let checked = bytes.withUnsafeBufferPointer {
                 drafter.check($0, kind: nil, sender: caller.sender, region: amendment.region, receivedMilliseconds: now)
             }.map { document in
                 var document = document
                 document.changes += changes
+                document.warnings += document.warnings(changing: decided)
                 return document
             }
             if case .success(let document) = checked, let problem = document.problem(changing: keys) {

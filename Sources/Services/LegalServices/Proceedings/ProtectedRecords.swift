@@ -33,9 +33,21 @@ extension ProceedingStore {
             return field.isKey && !record.kind.writtenNumbers.contains(field.number)
         }
     }
+
+    /// Returns the fields in which an opening card shows the values of its last step, and not its own.
+    func decidedFields(of record: ReadRecord) throws(NodeError) -> [Field] {
+        guard let step = try lastStep(of: record) else { return [] }
+        let given = Set(record.kind.values(from: step.computedValues, of: step.kind).map(\.field))
+        return record.kind.stepFields.filter { given.contains($0.number) }
+    }
 }
 
 extension CheckedDocument {
+    /// Returns a warning for each of these fields that the correction states.
+    func warnings(changing decided: [Field]) -> [Problem] {
+        decided.filter { field in changes.contains { $0.field == field.number } }.map(Problem.decided)
+    }
+
     /// Returns the refusal of an amendment that takes the value of one of these fields away.
     func problem(changing keys: [Field]) -> Problem? {
         keys.first { key in act == .cancellation || changes.contains { $0.field == key.number } }.map(Problem.fixed)
@@ -54,6 +66,19 @@ extension Problem {
                 en: "take a new step in the proceeding, or hand in a new card",
                 kk: "іс жүргізуде жаңа қадам жасаңыз не жаңа карточка тапсырыңыз",
                 ru: "сделайте новый шаг в производстве или передайте новую карточку"))
+    }
+
+    fileprivate static func decided(_ field: Field) -> Problem {
+        Problem(
+            code: "V011", severity: .warning, path: field.path,
+            message: Labels(
+                en: "while the last step of the proceeding is valid, the record shows its value in this field",
+                kk: "іс жүргізудің соңғы қадамы күшінде болғанша, жазба бұл өрісте сол қадамның мәнін көрсетеді",
+                ru: "пока последний шаг производства действует, запись показывает в этом поле его значение"),
+            remedy: Labels(
+                en: "if the decision is wrong, cancel the step and take a new one",
+                kk: "шешім қате болса, қадамды жойып, жаңасын жасаңыз",
+                ru: "если решение неверно, аннулируйте шаг и сделайте новый"))
     }
 
     fileprivate static func blocked(by block: RestrictionAnswer) -> Problem {
