@@ -91,9 +91,10 @@ def note(state, step, status, response):
     elif do == "reassign":
         state.reassigned.add(name)
     elif do == "join":
-        state.twins["other", name] = body["other"][1:]
+        twin = state.twins["other", name] = body["other"][1:]
+        state.holders[name] |= state.holders[twin]
         for table in state.cards, state.national, state.notices:
-            table.pop(body["other"][1:], None)
+            table.pop(twin, None)
     restricted = [one for one, record in state.national.items() if record.get("restrictions")]
     listed = [state.names.get(number) for number in response.get("records", [])]
     for one in dict.fromkeys([name, *listed, *(restricted if step["path"] == "personal" else [])]):

@@ -195,9 +195,9 @@ class Operations:
     def decision(do, path, body, name=""):
         return {"do": do, "at": "centre", "record": name, "path": path, "body": body}
 
-    def transfer(self):
+    def transfer(self, name=None):
         yield from self.connect()
-        name = self.record()
+        name = name or self.record()
         body = {"numbers": ["@" + name], "to": self.pick(list(TOWNS)), "release": self.pick([True, False])}
         yield self.decision("transfer", "transfers", ACT | body, name)
 
@@ -206,7 +206,11 @@ class Operations:
         kind = self.pick(["CR-1", "WN-1", "RA-1", "CT-1"])
         name = yield from self.plain(kind)
         twin = yield from self.plain(kind, "other", {"doc_id": name})
+        for one in filter(None, self.pick([[], [], [name], [twin], [twin, twin]])):
+            yield from self.transfer(one)
         yield self.decision("join", "joins", {"number": f"#{name}", "other": f"#{twin}", "basis": "order 1"}, name)
+        for _ in range(self.pick([0, 1, 2]) if name else 0):
+            yield from self.transfer(name)
 
     def step(self):
         listed = [self.state.names.get(one["provisional"]) for one in self.centre.get("proceedings")["proceedings"]]
