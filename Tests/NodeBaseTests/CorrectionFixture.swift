@@ -33,6 +33,7 @@ final class CorrectionFixture {
     private var count: UInt64 = 0
     var isPartnerAway = false
     var destroyedSlots: Set<UInt16> = []
+    var listsWithDestroyed: [String] = []
 
     init(_ code: String, level: Level = .newest) throws {
         let (catalogue, secret, folder) = (try Catalogue.embedded(), SystemRandom.secret(), try TemporaryFolder())
@@ -73,6 +74,7 @@ final class CorrectionFixture {
         var shown = ShownRecord(
             record: first.entry.record, view: record.documents.merged(as: kind), documents: record.documents)
         (shown.mayLackCorrections, shown.destroyedSlots) = (isPartnerAway, destroyedSlots)
+        for path in listsWithDestroyed { shown.destroyedPersons[try #require(kind.field(path: path)).number] = [] }
         return try submit(card.merging(changes) { $1 }, to: record) {
             $0.correct($1, target: shown.record, record: shown, opening: way == .officer ? first.at : nil)
         }

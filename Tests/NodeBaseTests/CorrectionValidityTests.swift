@@ -79,6 +79,28 @@ struct CorrectionValidityTests {
         #expect(try node.correct(removed, by: .wholeCard, [:]).warnings.contains("V011 fabula_ru"))
     }
 
+    @Test(arguments: CorrectionFixture.Way.allCases)
+    func aListWithADestroyedPersonTakesANewOneOnlyByAdd(way: CorrectionFixture.Way) throws {
+        let node = try CorrectionFixture("CR-3")
+        let person = [
+            "iin": "850707100017", "surname": "Омаров", "name": "Ерлан", "birth_date": "1985-07-07",
+            "decision": "SUSP-WANT",
+        ]
+        // A twin looks like a correction of the remaining person.
+        let twin = person.merging(["iin": "850707100027"]) { $1 }
+        let record = try node.register(["per_person": [person]])
+        let before = try node.contents(of: "per_person", in: record)
+        node.listsWithDestroyed = ["per_person"]
+
+        let repeated = try node.correct(record, by: way, ["per_person": [person, twin]])
+        #expect((way == .wholeCard ? repeated.warnings : repeated.errors) == ["V011 per_person"])
+        #expect(try node.contents(of: "per_person", in: repeated) == before)
+        let renamed = try node.correct(record, by: way, ["per_person": [person.merging(["name": "Қайрат"]) { $1 }]])
+        #expect(try renamed.errors + renamed.warnings == [] && node.contents(of: "per_person", in: renamed) != before)
+        let added = try node.correct(record, by: way, ["per_person": ["add": [twin]]])
+        #expect(try node.contents(of: "per_person", in: added).map(\.count) == [2], "\(added.errors)")
+    }
+
     @Test func theCatalogueDemandsNoComputedField() throws {
         let edition = try Catalogue.embedded().newest
         for kind in edition.kinds {

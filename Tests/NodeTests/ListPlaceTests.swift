@@ -1,5 +1,6 @@
 import CentreState
 import Contract
+import Foundation
 import Law
 import Records
 import Storage
@@ -125,6 +126,35 @@ struct ListPlaceTests {
             [.personal(PersonalAct(.destroy, number: UInt32(second.matter), ground: "94-V/24/1/4", day: today))],
             ActRequest(number: "2-p", date: today, basis: "claim 1"), Self.officer)
         try await expectOthersWhole(besides: place, isHidden: true, at: service)
+        try await nodes.close()
+    }
+
+    @Test(arguments: [false, true]) func aSenderThatRepeatsItsListBringsNoDestroyedPersonBack(isLate: Bool) async throws
+    {
+        let nodes = try await JoinedNodes()
+        let (service, card) = (nodes.service, try Self.card(nodes.node.catalogue))
+        try await nodes.register(cards: [card])
+        let line = try #require(try await service.records(RecordFilter(limit: 9)).records.first)
+        let block = Self.request("block", iin: Self.persons[0].iin)
+        let matter: PersonalMatterAnswer = try await ask(service, .changePersonal, block)
+        let today = SystemClock.today
+        try await service.decisions.decide(
+            [.personal(PersonalAct(.destroy, number: UInt32(matter.matter), ground: "94-V/24/1/4", day: today))],
+            ActRequest(number: "2-p", date: today, basis: "claim 1"), Self.officer)
+        func record() throws -> ReadRecord { try #require(try nodes.node.record(numbered: line.provisional)) }
+        let list = try #require(try record().kind.field(path: "per_person")).number
+        try await nodes.centre.until("the office has the order") {
+            try record().listsWithDestroyed == [list]
+                && (!isLate || record().unrestricted.merged.elements(of: list).count == 2)
+        }
+        let remaining = try record().merged.elements(of: list)
+        var whole = try #require(try JSONSerialization.jsonObject(with: Data(card.utf8)) as? [String: Any])
+        whole.merge(["kind": "COR", "doc_id": "c1", "supersedes": line.provisional, "correction_reason": "ERR"]) { $1 }
+        let bytes = Array(try JSONSerialization.data(withJSONObject: whole))
+        guard case .registered(_, let warnings) = try await nodes.node.submit(bytes, kind: nil, caller: Self.officer)
+        else { throw BadPeerTests.Centre.Wrong() }
+        #expect(warnings.contains { $0.code == "V011" && $0.path == "per_person" })
+        #expect(try record().merged.elements(of: list) == remaining && remaining.count == 2)
         try await nodes.close()
     }
 }

@@ -23,6 +23,20 @@ extension Array where Element: OpenedDocument {
     }
 }
 
+extension CardKind {
+    /// Returns the list of persons to which a slot belongs, with its first slot. Nil for a person with a slot of their
+    /// own.
+    package func listOfPersons(with slot: UInt16) -> (field: FieldNumber, first: UInt16)? {
+        for field in fields {
+            if case .person(slot) = field.placement { return nil }
+        }
+        for field in fields {
+            if case .eachPerson(let first) = field.placement, first <= slot { return (field.number, first) }
+        }
+        return nil
+    }
+}
+
 /// Person in a list of persons, such as a suspect of a case.
 ///
 /// Each document seals each person of a list apart. A correction writes a person anew, so several blocks can hold data

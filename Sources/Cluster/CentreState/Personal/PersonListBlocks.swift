@@ -28,17 +28,3 @@ struct PersonListBlocks {
         parts = ListedPerson(person, beside: present, in: field, of: kind).parts(in: stored.documents)
     }
 }
-
-extension CardKind {
-    /// Returns the list of persons to which a slot belongs, with its first slot. Nil for a person with a slot of their
-    /// own.
-    fileprivate func listOfPersons(with slot: UInt16) -> (field: FieldNumber, first: UInt16)? {
-        for field in fields {
-            if case .person(slot) = field.placement { return nil }
-        }
-        for field in fields {
-            if case .eachPerson(let first) = field.placement, first <= slot { return (field.number, first) }
-        }
-        return nil
-    }
-}

@@ -41,3 +41,32 @@ extension CardKind {
         }
     }
 }
+
+extension ShownRecord {
+    /// Returns the lists with a destroyed person that a correction states completely, with a person whom they lack.
+    ///
+    /// Nothing is left to recognise the destroyed person, and a sender that repeats its list would bring the data back.
+    func lists(mayRegainDestroyedBy correction: CheckedDocument) -> Set<FieldNumber> {
+        let lists = correction.wholeLists.filter { list in
+            guard let destroyed = destroyedPersons[list] else { return false }
+            func identities(_ values: [Value]) -> [SubjectIdentity] {
+                values.compactMap { SubjectIdentity($0, of: list, correction.kind) }
+            }
+            let (stated, remaining) = (correction.elements(of: list), view.persons(in: list).subtracting(destroyed))
+            var removed = identities(view.elements(of: list).filter { remaining.contains($0) && !stated.contains($0) })
+            for person in identities(stated.filter { !remaining.contains($0) }) {
+                guard let origin = removed.firstIndex(where: person.isCorrection) else { return true }
+                removed.remove(at: origin)
+            }
+            return false
+        }
+        return Set(lists)
+    }
+}
+
+extension Records.RecordView {
+    /// Returns the elements of a list, and those of the other lists in its conflict.
+    func persons(in list: FieldNumber) -> Set<Value> {
+        Set(elements(of: list) + (self[list]?.conflict.flatMap(\.values) ?? []))
+    }
+}

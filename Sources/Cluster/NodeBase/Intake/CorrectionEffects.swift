@@ -19,6 +19,9 @@ extension ShownRecord {
         if let act = kind.field(role: .act), view.value(of: act.number) == .text(DocumentKind.zero.rawValue) {
             return Problem(code: "V011", path: "supersedes", message: .zeroReport, remedy: .submitAgain)
         }
+        if !plan.isWholeCard, let list = plan.withheld.min().flatMap(kind.field) {
+            return Problem(code: "V011", path: list.path, message: .destroyedInList, remedy: .omitDestroyed)
+        }
         let lost = plan.document.changes.first { $0 != .clear($0.field) && isDestroyed($0.field, kind) }
         guard !plan.isWholeCard, let lost else { return nil }
         return Problem(code: "V011", path: kind.field(lost.field)?.path ?? "", message: .destroyed, remedy: .omit)
@@ -46,6 +49,8 @@ extension ShownRecord {
                 if isMeant, field.filling == nil, !held.isEmpty { warn(field.path, .omitted, .sendNull) }
             } else if isDestroyed(field.number, kind) {
                 if stated[field.number] != [] { warn(field.path, .destroyed, .omit) }
+            } else if plan.withheld.contains(field.number) {
+                warn(field.path, .destroyedInList, .omitDestroyed)
             } else if plan.contested.contains(field.number) {
                 warn(field.path, .contested, .sendField)
             } else if plan.isWholeCard, let content = stated[field.number], content != held {
@@ -75,6 +80,14 @@ extension Labels {
         ru: "эти данные записи уничтожены, поэтому поле не принимает новое значение")
     fileprivate static let omit = Labels(
         en: "leave the field out", kk: "бұл өрісті көрсетпеңіз", ru: "не указывайте это поле")
+    fileprivate static let destroyedInList = Labels(
+        en: "the data of a person in this list were destroyed, so a list with a new person does not replace it",
+        kk: "бұл тізімдегі бір тұлғаның деректері жойылған, сондықтан жаңа тұлғасы бар тізім оны алмастырмайды",
+        ru: "данные одного из лиц в этом списке уничтожены, поэтому список с новым лицом его не заменяет")
+    fileprivate static let omitDestroyed = Labels(
+        en: "list only the remaining persons; add somebody else with \"add\" or in the web form",
+        kk: "тек қалған тұлғаларды көрсетіңіз; басқа тұлғаны \"add\" арқылы не веб-нысанда қосыңыз",
+        ru: "укажите только оставшихся лиц; другое лицо добавьте через \"add\" или в веб-форме")
     fileprivate static let omitted = Labels(
         en: "the correction does not state this field; the record keeps its value",
         kk: "түзетуде бұл өріс көрсетілмеген; жазбада оның мәні сақталады",

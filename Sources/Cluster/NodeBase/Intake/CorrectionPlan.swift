@@ -10,6 +10,8 @@ struct CorrectionPlan {
     let isWholeCard: Bool
     /// Lists that both the card and somebody else have changed since the sender's previous version.
     private(set) var contested: Set<FieldNumber> = []
+    /// Lists that stay as they are, because the correction could bring a destroyed person back.
+    let withheld: Set<FieldNumber>
 
     private let correction: CheckedDocument
     private let record: ShownRecord
@@ -24,7 +26,8 @@ struct CorrectionPlan {
         let repeated = version?.fields(repeatedBy: correction)
         isWholeCard = repeated != nil
         let (shown, stated) = (record.view, correction.statedContents)
-        var kept = repeated ?? []
+        withheld = record.lists(mayRegainDestroyedBy: correction)
+        var kept = withheld.union(repeated ?? [])
         for list in correction.wholeLists where !kept.contains(list) {
             guard let own = version?.values(of: list) else { continue }
             let held = shown.elements(of: list)
@@ -53,7 +56,7 @@ struct CorrectionPlan {
         }
         guard isWholeCard, record.mayLackCorrections else { return }
         // A value that looks repeated can undo a correction that only the partner has.
-        for (field, content) in stated
+        for (field, content) in stated.filter({ !withheld.contains($0.key) })
         where shown[field]?.isDiscrepancy != true && !record.isDestroyed(field, correction.kind) {
             if !kept.contains(field) || content == Set(shown.elements(of: field)) { restated.insert(field) }
         }

@@ -76,7 +76,8 @@ struct DryRun {
         return ShownRecord(
             record: record, view: documents.merged(as: kind), isAmbiguous: stored?.isAmbiguous ?? false,
             names: names, documents: documents, hasUnreadBlocks: stored?.hasUnreadBlocks ?? false,
-            destroyedSlots: stored?.destroyedSlots ?? [], mayLackCorrections: stored?.mayLackCorrections ?? false)
+            destroyedSlots: stored?.destroyedSlots ?? [], destroyedPersons: stored?.destroyedPersons ?? [:],
+            mayLackCorrections: stored?.mayLackCorrections ?? false)
     }
 
     /// Returns the outcome of a drafted document.

@@ -14,6 +14,8 @@ package struct ShownRecord: Sendable {
     var documents: [ReadDocument] = []
     var hasUnreadBlocks = false
     var destroyedSlots: Set<UInt16> = []
+    /// For each list with a destroyed person: the hidden elements, which `view` has until their keys are deleted.
+    var destroyedPersons: [FieldNumber: Set<Value>] = [:]
     /// True while another node of the territory can have corrections that this node lacks.
     package var mayLackCorrections = false
 }
@@ -24,6 +26,9 @@ extension ShownRecord {
             record: record, view: read.unrestricted.merged, names: StableEntryNames(read.documents),
             documents: read.detectsAllConflicts ? read.unrestricted.documents : [],
             hasUnreadBlocks: read.documents.contains(where: \.isUnread), destroyedSlots: read.destroyedSlots)
+        for list in read.listsWithDestroyed {
+            destroyedPersons[list] = view.persons(in: list).subtracting(read.merged.persons(in: list))
+        }
     }
 
     /// Returns the refusal of an amendment that may mean another record, or nil.

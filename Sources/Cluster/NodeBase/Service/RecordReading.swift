@@ -96,6 +96,8 @@ package struct ReadRecord {
     package let blockOfValues: RestrictionAnswer?
     /// Slots that are destroyed in all documents, including later ones.
     let destroyedSlots: Set<UInt16>
+    /// Lists in which an order has destroyed a person.
+    let listsWithDestroyed: [FieldNumber]
     /// The documents with the hidden data; nil if nothing is hidden.
     private var whole: [ReadDocument]?
     let detectsAllConflicts: Bool
@@ -157,6 +159,7 @@ package struct ReadRecord {
             destroyed.insert(SealedBlock.numbersSlot)
         }
         destroyedSlots = destroyed
+        listsWithDestroyed = Self.lists(of: kind, in: documents, with: closures.filter { $0.state == .destroyed })
         whole = closures.isEmpty ? nil : documents
         self.documents = Self.open(documents, closures, kind)
         self.confirmed = confirmed

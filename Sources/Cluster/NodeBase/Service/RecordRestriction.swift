@@ -1,3 +1,4 @@
+import Accounts
 import Contract
 package import Law
 package import Records
@@ -48,6 +49,17 @@ extension ReadRecord {
             if case .reference = field.type { field.isKey && values.text(field.number) != nil } else { false }
         }
         return parts.contains { $0.slot > 0 || continuesCard && $0.scope == .record }
+    }
+
+    /// Returns the lists in which the orders concern a person, and not only data before a correction.
+    static func lists(
+        of kind: CardKind, in documents: [ReadDocument], with orders: [PersonalRegister.Matter]
+    ) -> [FieldNumber] {
+        let parts = orders.flatMap(\.parts).filter { part in
+            part.record == documents.first?.entry.record && part.hidesPerson(of: kind)
+                && documents.contains { part.scope.includes($0.at, opens: $0.entry.act.opens) }
+        }
+        return Set(parts.compactMap { kind.listOfPersons(with: $0.slot)?.field }).sorted()
     }
 
     private static func withoutBlocks(
