@@ -97,6 +97,9 @@ def check_validity(state, step, before, after):
         found = errors_with(record, {})
         return found & errors_with(record, stated) if found and stated else found
 
+    # A whole card can state a pair of values, of which a destruction hides one.
+    if "destroyed" in restrictions(after) and any(one.startswith("V011") for one in step["got"]):
+        return
     # Conflicts are resolved one by one, so the record can be incomplete in between.
     if "fields" in before and not conflicts(after) and (found := errors(after)):
         for error in sorted(found - errors(before)):
