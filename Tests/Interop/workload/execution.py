@@ -47,6 +47,10 @@ def renew_links(state):
     offline, is_apart = network.offline, network.is_apart
     network.set_links([], False)
     network.settle()
+    state.shown.clear()
+    # An amendment that is still on its way would change a record in the middle of the next step.
+    for name in list(state.unsettled):
+        oracles.check_agreement(state, name)
     network.set_links(offline, is_apart)
     state.shown.clear()
 
