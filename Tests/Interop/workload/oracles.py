@@ -97,12 +97,12 @@ def check_validity(state, step, before, after):
         found = errors_with(record, {})
         return found & errors_with(record, stated) if found and stated else found
 
-    # A whole card can state a pair of values, of which a destruction hides one.
-    if "destroyed" in restrictions(after) and any(one.startswith("V011") for one in step["got"]):
-        return
     # Conflicts are resolved one by one, so the record can be incomplete in between.
     if "fields" in before and not conflicts(after) and (found := errors(after)):
         for error in sorted(found - errors(before)):
+            # A destruction also hides values that a correction states, and the numbers of a card that gains a reference.
+            if error[0] == "V009" and "destroyed" in restrictions(after):
+                continue
             # Only a node that holds the named record can compare it. It warns if the card names it by number.
             is_compared = step["at"] == office(after) and "{} {}".format(*error) not in step["got"]
             if is_compared or error[0] in state.inputs.document_rules - {"V404"}:
