@@ -100,7 +100,7 @@ def check_validity(state, step, before, after):
     # Conflicts are resolved one by one, so the record can be incomplete in between.
     if "fields" in before and not conflicts(after) and (found := errors(after)):
         for error in sorted(found - errors(before)):
-            # A destruction also hides values that a correction states, and the numbers of a card that gains a reference.
+            # A destruction hides newly stated values, too, and the numbers of a card that gains a reference.
             if error[0] == "V009" and "destroyed" in restrictions(after):
                 continue
             # Only a node that holds the named record can compare it. It warns if the card names it by number.
