@@ -163,12 +163,22 @@ extension SystemWorld {
                 // This also replaces a new seat under which its node has not restarted yet.
                 for host in hosts { host.isSuspect = true }
                 askSeat(at: site, isRebuild: true)
-            } else if let last = fenced.last,
-                let first = hosts.first(where: { $0.isUp && $0.role?.status().isConnected == true })
-            {
-                try adopt(last, into: first)
+            } else if let last = fenced.last, let adopter = adopter(of: last, among: hosts) {
+                try adopt(last, into: adopter)
             }
         }
+    }
+
+    /// Returns a connected node for the entries of a fenced one. `esep node adopt` refuses a copy with a newer seat,
+    /// so the operator waits for a node that knows its author. If there is none, `adopt` reports a violation.
+    private func adopter(of fenced: TerritoryHost, among hosts: [TerritoryHost]) -> TerritoryHost? {
+        let knowing = hosts.filter { !isFencedForGood($0) && knows($0, authorOf: fenced) }
+        return (knowing.isEmpty ? hosts : knowing).first { $0.isUp && $0.role?.status().isConnected == true }
+    }
+
+    private func knows(_ host: TerritoryHost, authorOf other: TerritoryHost) -> Bool {
+        let known = [host.identity.seat.author.number] + host.identity.formers.map(\.author)
+        return known.contains(other.identity.seat.author.number)
     }
 
     /// True if the node is fenced for good.
@@ -178,8 +188,7 @@ extension SystemWorld {
 
     /// Lets a node adopt the entries of a fenced one, as `LocalNodeFactory.adopt` does with both nodes stopped.
     func adopt(_ fenced: TerritoryHost, into host: TerritoryHost) throws {
-        let known = [host.identity.seat.author.number] + host.identity.formers.map(\.author)
-        guard known.contains(fenced.identity.seat.author.number) else {
+        guard knows(host, authorOf: fenced) else {
             throw Violation("adoption", "\(host.label) does not know the author of \(fenced.label)")
         }
         for one in [fenced, host] {
