@@ -91,6 +91,34 @@ struct RaftDamageTests {
         #expect(fixture.log.stored(applied: 5).hardState == fixture.image.hardState)
     }
 
+    /// Changes a byte in the records of the last segment's first frame.
+    private func damageHead(_ fixture: RaftLogFixture) throws {
+        try fixture.log.close()
+        try change(fixture) { $0[100] ^= 4 }
+    }
+
+    @Test func aLogWithADamagedHeadStillOpensAfterEarlierSegmentsAreFreed() throws {
+        let fixture = try RaftLogFixture(segmentBytes: 4_000)
+        for _ in 1...2 { try fixture.write([.proposal([UInt8](repeating: 1, count: 2_000))]) }
+        try fixture.write([.proposal([3])])
+        let segments = try fixture.segments
+        try #require(segments.count == 2)
+        try damageHead(fixture)
+        try fixture.reopen()
+        #expect(fixture.log.hasDamagedHead)
+        #expect(try fixture.isAsExpected())
+        try fixture.write([.proposal([4])], compact: 3)
+        try #require(try !fixture.segments.contains(segments[0]))
+        try fixture.reopen(applied: 3)
+        #expect(try fixture.isAsExpected())
+    }
+
+    @Test func aDamagedHeadOfTheOnlySegmentIsRefused() throws {
+        let (fixture, _) = try stopped()
+        try damageHead(fixture)
+        #expect { try fixture.reopen() } throws: { "\($0)".contains("nothing of the Raft log can be read") }
+    }
+
     @Test func aKilledNodeMayLackItsLastWrite() throws {
         let (fixture, end) = try stopped()
         try fixture.reopen()

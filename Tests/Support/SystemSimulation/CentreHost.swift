@@ -77,8 +77,6 @@ final class CentreHost {
     var isRetired = false
     /// True after a byte of its Raft log changed while the node was stopped.
     var isDamaged = false
-    /// True if the damaged frame is the head of a segment.
-    var isHeadDamaged = false
     /// Identity of the mark file beside the Raft log. A copy of the directory has another one.
     private var placeFile: InodeMark?
     private var backup: DiskImage?

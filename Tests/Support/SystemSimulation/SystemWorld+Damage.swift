@@ -38,7 +38,6 @@ extension SystemWorld {
         // The last eight bytes can be padding.
         let place = written.bytes - 8 - dice.next(in: 1...96)
         let file = try FileHandle(forUpdating: URL(fileURLWithPath: written.file))
-        host.isHeadDamaged = try Self.sizeOfFirstFrame(in: file) == written.bytes
         try file.seek(toOffset: UInt64(place))
         let byte = try file.read(upToCount: 1)?.first ?? 0
         try file.seek(toOffset: UInt64(place))
@@ -49,13 +48,6 @@ extension SystemWorld {
         say("centre-\(host.id) stops, and byte \(place) of its Raft log changes")
         breakLines { $0.centre === host }
         agenda.add(.startCentre(host), after: dice.next(in: 1_000...2_000_000))
-    }
-
-    /// A frame has a header of 96 bytes, whose bytes 4 to 7 give the length of the records (`RaftFrame`).
-    private static func sizeOfFirstFrame(in file: FileHandle) throws -> Int {
-        try file.seek(toOffset: 4)
-        let length = (try file.read(upToCount: 4) ?? Data()).reversed().reduce(0) { $0 << 8 | Int($1) }
-        return (96 + length + 7) & ~7
     }
 
     /// Returns true if the other voters are a quorum without this one, and no other node left the group for good.
@@ -78,7 +70,7 @@ extension SystemWorld {
         }
         // Applied entries can be lost. The header of their frame then still holds the vote.
         // The head of a segment only repeats the segments before it.
-        guard !host.isDamaged || host.isHeadDamaged || host.log?.mended.isEmpty == false else {
+        guard !host.isDamaged || host.log?.hasDamagedHead == true || host.log?.mended.isEmpty == false else {
             throw Violation("storage", "centre-\(host.id) starts, but the last frame of its Raft log was damaged")
         }
         host.isDamaged = false

@@ -32,6 +32,8 @@ struct RaftReplay {
     private(set) var remains: [String] = []
     /// Last entry that the log is known to have held, if the disk has lost frames after `end`; otherwise nil.
     private(set) var lostEnd: LogIndex?
+    /// True if the head of the last segment is damaged, so that only earlier segments hold its content.
+    private(set) var hasDamagedHead = false
     /// True if frames before this point are lost. The next frame then cannot be compared with its predecessor.
     private var hasGap = true
 
@@ -71,8 +73,10 @@ struct RaftReplay {
                     image?.addDamaged(run, frame.hardState, at: position)
                 } else if offset > 0 || hasGap {
                     break
+                } else {
+                    // The frame is a head, which repeats what the earlier segments contain.
+                    hasDamagedHead = next == nil
                 }
-                // Otherwise the frame is a head, which repeats what the earlier segments contain.
             }
             hasGap = false
             offset += frame.size

@@ -28,6 +28,8 @@ package final class RaftStore: Sendable {
     private let remains: [String]
     /// Damaged entries found at the start that are applied. They are cut away unless the log is opened read-only.
     package let mended: [ClosedRange<LogIndex>]
+    /// True if the last segment's head was damaged at the start. A new segment follows unless the log is read-only.
+    package let hasDamagedHead: Bool
     /// Lost part of the log that the node needs to vote. This object shows only the log before it.
     package let damage: RaftDamage?
 
@@ -75,6 +77,7 @@ package final class RaftStore: Sendable {
             applied.flatMap { range.lowerBound <= $0 ? range.lowerBound...min(range.upperBound, $0) : nil }
         }
         self.damage = damage
+        hasDamagedHead = replay.hasDamagedHead
         if use == .voting { try removeDamage() }
     }
 
@@ -96,8 +99,8 @@ package final class RaftStore: Sendable {
             end.syncedOffset = end.offset
         }
         try SmallFile.remove(remains)
-        // The head of the next segment describes the log without the lost part.
-        if damage != nil { try end.withLock { end throws(StorageError) in try beginSegment(&end) } }
+        // The next segment's head describes the log without the lost part, and stays when earlier segments are freed.
+        if damage != nil || hasDamagedHead { try end.withLock { end throws(StorageError) in try beginSegment(&end) } }
         if let last = mended.last {
             try write([.compact(through: last.upperBound)], hardState: nil, synced: true)
         }

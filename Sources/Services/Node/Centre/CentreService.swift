@@ -111,6 +111,9 @@ final class CentreService: SignalledNode {
                 "entries of the Raft log were damaged on the disk; they are applied, and the log was cut behind them",
                 metadata: ["entries": "\(parts.log.mended)"])
         }
+        if parts.log.hasDamagedHead {
+            logger.error("a segment header of the Raft log was damaged on the disk; it was written again without loss")
+        }
         law = store.lawInForce
         checkpoints = try Checkpoints(store: store, authority)
         store.levelInForce.note(decided: configuration.decided)

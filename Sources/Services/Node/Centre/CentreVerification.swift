@@ -130,12 +130,14 @@ struct CentreVerification {
         } catch {
             damage = damage ?? "\(error)"
         }
+        if damage == nil, !raft.mended.isEmpty {
+            damage = "entries \(raft.mended) are damaged; they are applied already, and the next start removes them"
+        }
+        if damage == nil, raft.hasDamagedHead {
+            damage = "a segment header is damaged; nothing is lost, and the next start writes it again"
+        }
         let log = VerifyReport.Check(
-            name: "raft log", passed: damage == nil && raft.mended.isEmpty,
-            finding: damage
-                ?? (raft.mended.isEmpty
-                    ? Self.entries(of: stored)
-                    : "entries \(raft.mended) are damaged; they are applied already, and the next start removes them"))
+            name: "raft log", passed: damage == nil, finding: damage ?? Self.entries(of: stored))
         let membership = stored.membership
         let certified = try? NodeCertificates.identity(files).name
         // Restored keys can be older than the last recovery. A restored node gets a new number and certificate anyway.
