@@ -21,7 +21,7 @@ extension ReportOperations {
     }
 
     /// After a failure, the next request loads its own columns and reports the error.
-    private func preloadColumns() async {
+    func preloadColumns() async {
         let today = SystemClock.today
         let edition = law.catalogue.edition(on: today)
         let plans = edition.forms.flatMap { form -> [CountPlan] in
@@ -29,7 +29,8 @@ extension ReportOperations {
             let sections = form.sections.compactMap {
                 try? SectionCounting(section: $0, edition: edition, period: period)
             }
-            return ((try? Self.counting(form, edition, period))?.plans ?? []) + sections.flatMap(\.plans)
+            guard let counting = try? Self.counting(form, edition, period) else { return [] }
+            return counting.plans + ((try? PublicCounting(counting))?.plans ?? []) + sections.flatMap(\.plans)
         }
         var preload = try? ColumnPreload(for: plans, in: store)
         // The pause lets waiting counts run.
