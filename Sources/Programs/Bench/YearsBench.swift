@@ -209,8 +209,10 @@ struct YearsBench {
     private static func size(_ nodes: [StageNode]) throws -> Double {
         var bytes = 0
         for node in nodes {
-            for file in try FileManager.default.subpathsOfDirectory(atPath: node.directory) {
-                let attributes = try FileManager.default.attributesOfItem(atPath: node.directory + "/" + file)
+            // The directory can be a link to another disk.
+            let directory = URL(fileURLWithPath: node.directory).resolvingSymlinksInPath().path
+            for file in try FileManager.default.subpathsOfDirectory(atPath: directory) {
+                let attributes = try FileManager.default.attributesOfItem(atPath: directory + "/" + file)
                 bytes += attributes[.size] as? Int ?? 0
             }
         }
