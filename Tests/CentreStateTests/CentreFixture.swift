@@ -134,6 +134,7 @@ final class CentreFixture {
         let database = try Connection(path: folder.appendingPathComponent(file).path)
         try database.execute("BEGIN IMMEDIATE; \(sql); COMMIT")
         try database.close()
+        forgetOpenCounts()
     }
 
     /// Files of the node, including those of its Raft log.
@@ -161,6 +162,7 @@ final class CentreFixture {
                 LogPosition(index: LogIndex(next), term: 1), preparer.prepare(payload: proposal.encoded()))
         }
         let applied = try store.apply(applications)
+        compareOpenCounts()
         // A rewound store has no facts until its persons are derived.
         if FeedMirror.followsFixtures, rewoundAfter == nil { try mirror.follow(store) }
         return applied

@@ -48,7 +48,6 @@ EXPECTED_GROWTH = {
     "feedFacts next page": "has up to 4,096 cards",
     "changePersonal block": "follows the enacted editions, and each stage enacts one",
     "listRecords newest at the territory": "steps over the audit entries since the oldest listed card",
-    "countAccounts": "counts the open entries",
     "listAccounts with total": "counts the entries of the register",
     "listConflicts": "reads the open wanted notices",
     # A territory adds the lines of the centre's desk to its own.

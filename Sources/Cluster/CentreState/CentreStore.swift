@@ -40,6 +40,7 @@ package final class CentreStore: Sendable {
     /// Last applied index whose decisions `law` contains.
     let settledIndex = Atomic<UInt64>(0)
     let recordCount = RecordCount()
+    let openEntries = OpenEntryCounts()
     let searchPairs = WantedMatchCache()
     package let conflictIndex = ConflictIndex()
     private let indexTrouble = Mutex<StorageError?>(nil)
@@ -118,6 +119,7 @@ package final class CentreStore: Sendable {
         let lastApplied = try file.read { try Self.applied($0) }
         settledIndex.store(lastApplied.number, ordering: .releasing)
         try file.read(recordCount.load)
+        try file.read(openEntries.reset)
         opening.learn(law.catalogue)
         let named = try file.read { try RecordNames(readingFrom: $0) }
         names.withLock { $0 = named }
@@ -393,15 +395,18 @@ package final class CentreStore: Sendable {
         do {
             var last: UInt64?
             var recordChange: Int64 = 0
+            var entryChanges: OpenEntryCounts.Tally?
             let (applied, indexing, names, table, law, sums) = try file.transaction(synced: false, mark: last) {
                 connection in
                 let work = try CentreApply(store: self, connection: connection)
                 let applied = try work.perform(entries) { try more() }
                 last = applied.entries.last?.mark.index.number
                 recordChange = work.recordChange
+                entryChanges = work.factNotes.isEverything ? nil : work.entryChanges
                 return (applied, work.indexing, work.preparer.names, work.likeness.table, work.changedLaw, work.sums)
             }
             recordCount.add(recordChange, applied: last)
+            openEntries.add(entryChanges, applied: last)
             lastSums.withLock { $0 = Array(($0 + sums).suffix(StateComparison.sent)) }
             self.names.withLock { $0 = names }
             if let table { likeness.keep(table) }

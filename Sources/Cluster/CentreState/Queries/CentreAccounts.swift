@@ -163,22 +163,6 @@ package struct CentreAccounts {
 
     /// Counts the account entries that are open on the day of the log, by type.
     package func openCounts() throws(StorageError) -> [String: UInt64] {
-        try file.readDerived { connection in
-            let day = try CentreStore.day(connection)
-            // Two ranges of an index hold the open entries of a type. Ended and expired entries are not read.
-            let open = "SELECT count(*) FROM account WHERE type = ?1 AND is_ended = 0"
-            let count = "SELECT (\(open) AND until IS NULL) + (\(open) AND until >= ?2)"
-            func type(after last: String) throws -> String? {
-                try connection.row("SELECT type FROM account WHERE type > ? ORDER BY type LIMIT 1", last) { $0.text(0) }
-            }
-            var counts: [String: UInt64] = [:]
-            var last = ""
-            while let next = try type(after: last) {
-                let found = try connection.row(count, next, Int64(day.number)) { UInt64($0.integer(0)) }
-                if found != 0 { counts[next] = found }
-                last = next
-            }
-            return counts
-        }
+        try file.readDerived { try store.openEntries.read($0) }
     }
 }

@@ -30,12 +30,14 @@ struct CaseWork: ApplyComponent {
         let first = events.first { $0.concerns != .everyone }?.concerns
         let hasSeveral = isJudged && events.contains { $0.concerns != .everyone && $0.concerns != first }
         let before = hasSeveral ? try stored(in: sealed) : []
+        if set == .present { try apply.entryChanges.add(sealed, times: -1, connection) }
         if newEvents == 0 || events.count != newEvents {
             let delete = try statements[.deleteAccounts, in: set]
             try delete.run(sealed.type, sealed.key)
         }
         let entries = try apply.matters(in: set).entries(of: events)
         for entry in entries { try rows.insert(entry, try statements[.insertAccount, in: set]) }
+        if set == .present { try apply.entryChanges.add(sealed, times: 1, connection) }
         if !entries.isEmpty {
             try AccountTerritoryIndex(apply: apply).add(sealed, in: set)
         } else if newEvents == 0 {

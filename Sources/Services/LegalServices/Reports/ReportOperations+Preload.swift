@@ -6,18 +6,26 @@ import NodeBase
 import Replication
 import Reports
 import Roles
+import Storage
 import StoreBase
 
 extension ReportOperations {
-    /// Fills the column cache whenever this node becomes the leader. Each form's first request would otherwise wait
-    /// for seconds.
-    package func preloadColumnsAsLeader() async {
+    /// Counts the open register entries, and then fills the column cache whenever this node becomes the leader. The
+    /// first request for the registers or a form would otherwise wait for seconds.
+    package func preloadCounts() async {
+        if ColumnPreload.isUseful(in: store) { await withTaskExecutorPreference(Self.counts) { await countEntries() } }
         var wasNeeded = false
         repeat {
             let isNeeded = acts.node.published.openTerm != nil && ColumnPreload.isUseful(in: store)
             if isNeeded, !wasNeeded { await withTaskExecutorPreference(Self.counts) { await preloadColumns() } }
             wasNeeded = isNeeded
         } while (try? await Task.sleep(for: .seconds(1))) != nil
+    }
+
+    /// After a failure, the next request counts them and reports the error.
+    private func countEntries() async {
+        let untilStop = ReadInterruption { Task.isCancelled }
+        ReadInterruption.$current.withValue(untilStop) { _ = try? store.accounts.openCounts() }
     }
 
     /// After a failure, the next request loads its own columns and reports the error.
