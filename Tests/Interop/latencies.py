@@ -135,7 +135,7 @@ def measure(b: Latencies) -> None:
 
 
 def report(b: Latencies) -> bool:
-    """Prints the results, the slowest last. Returns true if no median is above the limit."""
+    """Prints the results, the slowest last. Returns true if no request took longer than the limit."""
     print(f"{'milliseconds':52} {'sent to':9} {'runs':>4} {'first':>8} {'median':>8} {'slowest':>8}")
     for (name, node), times in sorted(b.samples.items(), key=lambda row: statistics.median(row[1])):
         print(f"{name:52} {node:9} {len(times):4} {times[0]:8.1f} {statistics.median(times):8.1f} {max(times):8.1f}")
@@ -143,7 +143,7 @@ def report(b: Latencies) -> bool:
         print("FAILED:", failure)
     status = Path(f"/proc/{b.centre.process.pid}/status").read_text()
     print("peak memory of the centre:", *re.findall(r"VmHWM:\s*(.*)", status), flush=True)
-    return all(statistics.median(times) <= LIMIT_MS for times in b.samples.values())
+    return all(max(times) <= LIMIT_MS for times in b.samples.values())
 
 
 def main() -> int:
