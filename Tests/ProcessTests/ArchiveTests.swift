@@ -30,12 +30,9 @@ extension ProcessTests {
         /// The clocks are 500 days ahead, so the certificates of the archive have ended, and the last entry no longer
         /// confirms the centre's clock.
         @Test func anArchiveWorksAfterItsCertificatesHaveEnded() throws {
-            let clock = try ShimLibrary("clock")
-            let later = ["LD_PRELOAD": clock.path, "ESEP_CLOCK_AHEAD": "\(500 * 86_400)"]
-            let cluster = try StoredCluster(Self.files[0])
+            let cluster = try StoredCluster(Self.files[0], daysLater: 500)
             let seat = cluster.territories[0]
-            try cluster.renewCertificates(environment: later)
-            for node in [cluster.centre, seat] { node.environment = later }
+            try cluster.renewCertificates()
             try RestoreHouse.isTakenForMoved(seat)
             try cluster.startCentre()
             try seat.start()
@@ -44,12 +41,8 @@ extension ProcessTests {
                     try node.json(["node", "status"])["certificate_days"].integer ?? 0 > 400
                 }
             }
-            let made = try Program.run(
-                [
-                    "generate", "--territory", "KZ-75", "--count", "5", "--seed", "1", "--data",
-                    cluster.centre.directory,
-                ],
-                environment: later)
+            let made = try cluster.run(
+                ["generate", "--territory", "KZ-75", "--count", "5", "--seed", "1"], at: cluster.centre)
             let file = cluster.folder.path("later.ndjson")
             try TestFile.write(made.bytes, to: file)
             try untilTrue("\(seat.name) registers") { try seat.register(file)["accepted"].integer == 5 }
@@ -98,7 +91,7 @@ extension ProcessTests {
             }
             try partnersPairOffline(cluster.partners)
             if let deriving = cluster.deriving { try derivationContinues(at: deriving, of: cluster) }
-            if let reset = cluster.reset, let level = cluster.level { try rollbackIsStillKnown(at: reset, level) }
+            if let reset = cluster.reset { try rollbackIsStillKnown(at: reset, of: cluster) }
             // The first release did not detect that files of the centre were copied. A centre that knows it was moved
             // first asks its territories for entries that it may lack. Bundles wait until all have answered.
             let wasMoved = try centre.run(["node", "moved"]).status == 0
@@ -145,10 +138,8 @@ extension ProcessTests {
             let territory = String(seat.name.uppercased().dropLast(2))
             var numbers = Set(try seat.offline(cluster.recorded))
             let file = cluster.folder.path("\(seat.name).ndjson")
-            let made = try Program.run([
-                "generate", "--territory", territory, "--count", "60", "--seed", "\(seed + 100)",
-                "--data", seat.directory,
-            ])
+            let made = try cluster.run(
+                ["generate", "--territory", territory, "--count", "60", "--seed", "\(seed + 100)"], at: seat)
             try TestFile.write(made.bytes, to: file)
             #expect(try seat.register(file, receipts: file + ".receipts")["accepted"].integer == 60)
             numbers.formUnion(try Receipts.numbers(file + ".receipts"))
@@ -190,7 +181,7 @@ extension ProcessTests {
         }
 
         private static func derivationContinues(at centre: Seat, of cluster: StoredCluster) throws {
-            _ = try centre.done(["cert", "renew"])
+            try cluster.run(["cert", "renew"], at: centre)
             try RestoreHouse.isTakenForMoved(centre)
             try StoredCluster.start(centre: centre)
             try cluster.answersAreTheSame(at: centre)
@@ -204,10 +195,10 @@ extension ProcessTests {
         }
 
         /// No territory connects, so only the stored proof can cause the warning.
-        private static func rollbackIsStillKnown(at centre: Seat, _ level: Int) throws {
+        private static func rollbackIsStillKnown(at centre: Seat, of cluster: StoredCluster) throws {
             // A higher level would start a derivation, during which the accounts cannot be verified.
-            centre.extra = ["--highest-level", "\(level)"]
-            _ = try centre.done(["cert", "renew"])
+            centre.extra = ["--highest-level", "\(try #require(cluster.level))"]
+            try cluster.run(["cert", "renew"], at: centre)
             try centre.start()
             try untilTrue("the centre warns of its rollback") {
                 try centre.nodeStatus()["warnings"].list.compactMap(\.text).joined().contains("reset to an older state")
@@ -255,10 +246,9 @@ extension ProcessTests {
             func restored(_ node: Seat) throws -> Seat {
                 let seat = Seat(name: node.name, directory: cluster.folder.path("restored-\(node.name)"))
                 let folder = cluster.folder.path("backups")
-                _ = try seat.done([
-                    "backup", "restore", "\(folder)/\(node.name)", "--key", "\(folder)/backup.key", "--keys",
-                    "\(folder)/\(node.name).keys",
-                ])
+                let keys = ["--key", "\(folder)/backup.key", "--keys", "\(folder)/\(node.name).keys"]
+                try cluster.run(["backup", "restore", "\(folder)/\(node.name)"] + keys, at: seat)
+                seat.environment = cluster.clock
                 try isWhole(seat, of: cluster)
                 return seat
             }
@@ -267,7 +257,8 @@ extension ProcessTests {
             seat.extra = cluster.territories[1].extra
             try cluster.centre.start()
             let file = cluster.folder.path("restored.ndjson")
-            let made = try cluster.centre.done(["generate", "--territory", "KZ-10", "--count", "5", "--seed", "7"])
+            let made = try cluster.run(
+                ["generate", "--territory", "KZ-10", "--count", "5", "--seed", "7"], at: cluster.centre)
             try TestFile.write(made.bytes, to: file)
             try seat.start()
             try untilTrue("the restored node registers") { try seat.register(file)["accepted"].integer == 5 }
@@ -275,14 +266,13 @@ extension ProcessTests {
             for node in [seat, cluster.centre] { #expect(node.stop() == 0) }
         }
 
-        /// An edition that a released program enacted holds at a node that joins today.
+        /// An edition that a released program enacted holds at a node that joins with the current program.
         private static func newNodeTakesTheEdition(of cluster: StoredCluster) throws {
             let issued = try cluster.centre.done(["cluster", "token", "--role", "territory", "--territory", "KZ-39"])
             let token = String(issued.output.prefix { !$0.isNewline })
             let seat = Seat(name: "kz-39-1", directory: cluster.folder.path("kz-39-1"))
-            let joined = try Program.run(
-                ["node", "join", "--token", token, "--data", seat.directory, "--name", seat.name])
-            #expect(joined.status == 0, "\(joined)")
+            try cluster.run(["node", "join", "--token", token, "--name", seat.name], at: seat)
+            seat.environment = cluster.clock
             try seat.start()
             try untilTrue("\(seat.name) has the edition of 2040") {
                 try seat.done(["catalogue", "editions"]).output.contains("2040-01-01")

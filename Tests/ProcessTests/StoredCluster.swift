@@ -20,15 +20,23 @@ final class StoredCluster {
     /// An earlier image of the centre, stored between a detected rollback and the recovery; nil before release 6.
     let reset: Seat?
     let recorded: [Question]
+    /// Environment that sets the clock of a process. Entries begin and end on their days, so the recorded answers hold
+    /// only on the day of the archive.
+    let clock: [String: String]
+    private let clockLibrary: ShimLibrary
     private let file: String
 
-    init(_ file: String) throws {
+    /// - Parameter daysLater: days between the last write to the archive and the clock of its nodes.
+    init(_ file: String, daysLater: Int = 0) throws {
         self.file = file
         let folder = try TemporaryFolder()
         self.folder = folder
         let packed = Repository.root.appendingPathComponent(file).path
         let tar = try Child("/usr/bin/env", ["tar", "--extract", "--file", packed, "-C", folder.url.path])
         guard tar.wait(seconds: 60) == 0 else { throw Child.Failure(description: "\(file) is not unpacked") }
+        clockLibrary = try ShimLibrary("clock")
+        let ahead = try Self.secondsToLastWrite(in: folder) + 60 + daysLater * 86_400
+        clock = ["LD_PRELOAD": clockLibrary.path, "ESEP_CLOCK_AHEAD": "\(ahead)"]
         let address = "127.0.0.1:\(try Ports.free())"
         centre = Seat(name: "centre-1", directory: folder.path("centre-1"))
         territories = ["kz-75-1", "kz-10-1"].map { Seat(name: $0, directory: folder.path($0)) }
@@ -39,6 +47,7 @@ final class StoredCluster {
         deriving = nodes.first { $0.name == "deriving" }
         let image = Seat(name: "reset", directory: folder.path("reset"))
         reset = FileManager.default.fileExists(atPath: image.directory) ? image : nil
+        for seat in [centre, image] + territories + nodes { seat.environment = clock }
         for seat in territories + partners { seat.extra = ["--peer", address] }
         try Self.configure(centre, "listen", address)
         for case let seat? in [deriving, reset] {
@@ -51,6 +60,21 @@ final class StoredCluster {
         }
     }
 
+    private static func secondsToLastWrite(in folder: TemporaryFolder) throws -> Int {
+        let times = try FileManager.default.subpathsOfDirectory(atPath: folder.url.path).compactMap {
+            try FileManager.default.attributesOfItem(atPath: folder.path($0))[.modificationDate] as? Date
+        }
+        return Int(try #require(times.max()).timeIntervalSinceNow)
+    }
+
+    /// Runs a command that reads its own clock, and throws if it fails.
+    @discardableResult
+    func run(_ words: [String], at seat: Seat) throws -> Program.Result {
+        let result = try Program.run(words + ["--data", seat.directory], environment: clock)
+        guard result.status == 0 else { throw Child.Failure(description: "\(seat.name): \(result)") }
+        return result
+    }
+
     /// Edits the node's address, as an operator may.
     private static func configure(_ seat: Seat, _ member: String, _ address: String) throws {
         let path = seat.directory + "/node.json"
@@ -60,13 +84,9 @@ final class StoredCluster {
     }
 
     /// Renews the certificates of all nodes while the centre is stopped. They end 403 days after the archive was made.
-    func renewCertificates(environment: [String: String] = [:]) throws {
+    func renewCertificates() throws {
         let files = (territories + partners).map { ["--file", $0.directory + "/tls/cert.pem"] }
-        for file in [[]] + files {
-            let renewed = try Program.run(
-                ["cert", "renew", "--data", centre.directory] + file, environment: environment)
-            guard renewed.status == 0 else { throw Child.Failure(description: "\(renewed)") }
-        }
+        for file in [[]] + files { try run(["cert", "renew"] + file, at: centre) }
     }
 
     func startCentre() throws { try Self.start(centre: centre) }
