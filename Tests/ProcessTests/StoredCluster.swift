@@ -31,11 +31,9 @@ final class StoredCluster {
         self.file = file
         let folder = try TemporaryFolder()
         self.folder = folder
-        let packed = Repository.root.appendingPathComponent(file).path
-        let tar = try Child("/usr/bin/env", ["tar", "--extract", "--file", packed, "-C", folder.url.path])
-        guard tar.wait(seconds: 60) == 0 else { throw Child.Failure(description: "\(file) is not unpacked") }
+        let lastWrite = try Self.unpack(file, into: folder)
         clockLibrary = try ShimLibrary("clock")
-        let ahead = try Self.secondsToLastWrite(in: folder) + 60 + daysLater * 86_400
+        let ahead = Int(lastWrite.timeIntervalSinceNow) + 60 + daysLater * 86_400
         clock = ["LD_PRELOAD": clockLibrary.path, "ESEP_CLOCK_AHEAD": "\(ahead)"]
         let address = "127.0.0.1:\(try Ports.free())"
         centre = Seat(name: "centre-1", directory: folder.path("centre-1"))
@@ -60,11 +58,17 @@ final class StoredCluster {
         }
     }
 
-    private static func secondsToLastWrite(in folder: TemporaryFolder) throws -> Int {
-        let times = try FileManager.default.subpathsOfDirectory(atPath: folder.url.path).compactMap {
-            try FileManager.default.attributesOfItem(atPath: folder.path($0))[.modificationDate] as? Date
+    /// Returns the time of the newest file. It comes from the listing, because `TEST_CLOCK` shifts the times of files.
+    private static func unpack(_ file: String, into folder: TemporaryFolder) throws -> Date {
+        let (packed, listing) = (Repository.root.appendingPathComponent(file).path, folder.path("listing"))
+        let listed = ["-vv", "--utc", "--full-time", "--index-file", listing]
+        let tar = try Child("/usr/bin/env", ["tar", "--extract", "--file", packed, "-C", folder.url.path] + listed)
+        guard tar.wait(seconds: 60) == 0 else { throw Child.Failure(description: "\(file) is not unpacked") }
+        let times = try TestFile.lines(listing).map { line in
+            let words = String(decoding: line, as: UTF8.self).split(separator: " ")
+            return try Date(words.dropFirst(3).prefix(2).joined(separator: "T") + "Z", strategy: .iso8601)
         }
-        return Int(try #require(times.max()).timeIntervalSinceNow)
+        return try #require(times.max())
     }
 
     /// Runs a command that reads its own clock, and throws if it fails.
