@@ -154,6 +154,26 @@ struct CentreTests {
         #expect(bench.centre.contacts[CentreBench.territory]?.refusal?.code == .behind)
     }
 
+    @Test(arguments: [(UInt8(1), Refusal.Code.behind), (9, .diverged)])
+    func aHelloThatABundleOvertakesIsComparedAtItsLastEntry(entry: UInt8, code: Refusal.Code) throws {
+        var bench = try leading()
+        var (own, first) = (genesis, genesis)
+        own.extend([entry])
+        first.extend([1])
+        var whole = first
+        whole.extend([2])
+        bench.give(.linkUp(session, CentrePeer(name: "kz-75-1", territory: "KZ-75", key: nil), pass: .init(0..<16)))
+        let hello = Hello(
+            cluster: CentreBench.cluster, version: UplinkLimits.version, author: CentreBench.territory.number, last: 1,
+            digest: own.digest, pass: [], downlink: 0, wallMilliseconds: bench.moment.wallMilliseconds)
+        (bench.seats[0].frontier, bench.seats[0].digest) = (2, whole.digest)
+        // The entries are applied after the hello has arrived, and before the quorum has confirmed the leader.
+        bench.give(.received(session, .hello(hello)), .applied(bench.applyHeld()))
+        #expect(bench.sent(session).isEmpty)
+        bench.give(.digestRead(session, author: CentreBench.territory, index: 1, digest: first.digest))
+        #expect(bench.centre.contacts[CentreBench.territory]?.refusal?.code == code)
+    }
+
     /// The existing entries may come from another copy of the log. The next hello compares both logs before a frontier
     /// is sent.
     @Test func aBatchWhoseEntriesExistEndsTheSessionWithoutAFrontier() throws {

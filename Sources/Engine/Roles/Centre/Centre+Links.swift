@@ -146,6 +146,11 @@ extension Centre {
         guard let link = links[session], case .judging(let hello) = link.receiver.state,
             hello.author == author.number, hello.last == compared.index
         else { return }
+        // A bundle or a partner can move the frontier past the hello while the quorum is asked. Without the centre's
+        // digest at that entry, the logs would seem to differ.
+        if compared.digest == nil, !compared.isRead, let seat = seats[author], hello.last < seat.frontier {
+            return lookUp(hello, session, &turn)
+        }
         var knowledge = seats.knowledge(of: compared, shown: hello.pass)
         if level >= .seventh { knowledge?.logRefusal = appliers.reasonToHold(author) }
         knowledge?.isConnected = !links.sessions(of: author).isEmpty

@@ -187,7 +187,8 @@ package struct Centre: Sendable {
                 $0.downlinkRead(first: first, items: items, now: moment.steadyMilliseconds)
             }
         case .digestRead(let session, let author, let index, let digest):
-            confirmLeadership(for: ComparedHello(session: session, author: author, index: index, digest: digest))
+            confirmLeadership(
+                for: ComparedHello(session: session, author: author, index: index, digest: digest, isRead: true))
         case .reseated, .reseatRefused, .formerRead:
             handleReseatInput(input, &turn, moment)
         case .clockHeard(let peer, let wall):

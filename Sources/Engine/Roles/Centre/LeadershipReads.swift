@@ -21,6 +21,8 @@ struct ComparedHello: Sendable {
     var author: AuthorNumber
     var index: EntryIndex
     var digest: Digest?
+    /// True if the store was asked for the digest.
+    var isRead = false
 }
 
 /// Reads and hellos that need confirmed leadership (Raft's ReadIndex). Each one waits for an established leader, then
