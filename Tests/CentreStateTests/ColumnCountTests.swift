@@ -242,7 +242,7 @@ struct ColumnCountTests {
         let fixture = try CentreFixture()
         let almaty = try fixture.seat("KZ-75")
         try Self.search("W1", at: almaty, in: fixture)
-        var preload = try ColumnPreload(for: fixture.plansOfAllForms("2026-02"), in: fixture.store)
+        var preload = try ColumnPreload(for: fixture.plansOfAllForms("2026-02"), queriesOf: [], in: fixture.store)
         #expect(try (0..<200).contains { _ in try !preload.step() })
         func cached() -> [String: Set<FactCell>] {
             fixture.store.columns.columns.tables.mapValues { Set($0.columns.keys) }

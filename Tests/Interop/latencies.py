@@ -29,6 +29,8 @@ CHECKS = 200
 PAGES = [
     "records", "findings", "findings?of=discrepancies", "findings?of=missing", "proceedings", "accounts", "senders",
     "personal", "published", "forms", f"forms/1-M/{MONTH}", "due", "collections", "query?kind=CR-1&by1=territory",
+    # No form reads these fields.
+    "query?kind=AD-1&by1=person.education", "query?kind=CR-1&by1=unit", "query?kind=CR-2&by1=person.occupation",
 ]
 
 

@@ -12,7 +12,7 @@ import Testing
 /// Compares the columns that a leader preloads with those that requests read.
 @Suite(.serialized, .timeLimit(.minutes(5)))
 struct ColumnPreloadTests {
-    @Test func afterThePreloadNoFormLoadsAColumnForOfficersOrThePublic() async throws {
+    @Test func afterThePreloadNoFormAndNoQueryLoadsAColumn() async throws {
         let centre = try await BadPeerTests.Centre()
         let service = try #require(centre.node as? CentreService)
         func cached() throws -> [String: Set<FactCell>] {
@@ -30,6 +30,15 @@ struct ColumnPreloadTests {
                 let query = option.merging(["period": period]) { $1 }
                 _ = try await centre.node.ask(
                     ServiceCall(.runReport, names: ["form": form.key], query: query, caller: Caller(officer: "a")))
+            }
+        }
+        for code in ["AD-1", "CR-1", "CR-2"] {
+            let kind = try #require(service.law.catalogue.edition(on: today).kind(code))
+            for field in QueryField.all(of: kind) {
+                let body = Array(#"{"kind":"\#(code)","by":["\#(field.name)"]}"#.utf8)
+                let why = ["basis": "b", "purpose": "p"]
+                _ = try await centre.node.ask(
+                    ServiceCall(.runQuery, query: why, body: body, caller: Caller(officer: "a")))
             }
         }
         #expect(try cached().filter { $1 != preloaded[$0] }.keys.sorted() == [])

@@ -1,20 +1,32 @@
-import Law
+package import Law
 package import Reports
 package import Storage
 
 /// Loads columns before a request needs them. Each step reads one fact table, so that counts can run in between.
 package struct ColumnPreload: Sendable {
     private let store: CentreStore
-    private var remaining: [String: Set<FactCell>]
+    private var remaining: ArraySlice<(kind: String, cells: Set<FactCell>)>
+
+    /// Columns in one step for queries. A count waits for the running step, so it must be short.
+    private static let queryColumnsPerStep = 4
 
     /// A smaller store loads the columns of any form in a fraction of a second.
     package static func isUseful(in store: CentreStore) -> Bool { store.recordCount.latest >= 200_000 }
 
-    /// Covers the columns of these plans and those of `PunctualityCounts`.
-    package init(for plans: [CountPlan], in store: CentreStore) throws(StorageError) {
+    /// Covers the columns of these plans and those of `PunctualityCounts`, and then the query fields of these kinds.
+    package init(for plans: [CountPlan], queriesOf kinds: [CardKind], in store: CentreStore) throws(StorageError) {
         let all = plans + PunctualityCounts(store: store, law: store.law).plans(for: nil)
         self.store = store
-        remaining = try store.columns.read(store) { count, _ in count.cells(of: all) }
+        let first = try store.columns.read(store) { count, _ in count.cells(of: all) }
+        remaining = first.map { ($0, $1) }[...]
+        for kind in kinds {
+            let persons = (store.tables[kind.code]?.slots ?? []).map { FactCell(.subject($0)) }
+            let queried = Set(QueryField.all(of: kind).map(\.column.cell) + persons)
+            let cells = Array(queried.subtracting(first[kind.code] ?? []))
+            for start in stride(from: 0, to: cells.count, by: Self.queryColumnsPerStep) {
+                remaining.append((kind.code, Set(cells[start...].prefix(Self.queryColumnsPerStep))))
+            }
+        }
     }
 
     /// Returns false when all tables are loaded, or when the next one could evict columns that requests have used.

@@ -11,7 +11,7 @@ import StoreBase
 
 extension ReportOperations {
     /// Counts the open register entries, and then fills the column cache whenever this node becomes the leader. The
-    /// first request for the registers or a form would otherwise wait for seconds.
+    /// first request for the registers, a form or a query would otherwise wait for seconds.
     package func preloadCounts() async {
         if ColumnPreload.isUseful(in: store) { await withTaskExecutorPreference(Self.counts) { await countEntries() } }
         var wasNeeded = false
@@ -40,7 +40,7 @@ extension ReportOperations {
             guard let counting = try? Self.counting(form, edition, period) else { return [] }
             return counting.plans + ((try? PublicCounting(counting))?.plans ?? []) + sections.flatMap(\.plans)
         }
-        var preload = try? ColumnPreload(for: plans, in: store)
+        var preload = try? ColumnPreload(for: plans, queriesOf: edition.kinds, in: store)
         // The pause lets waiting counts run.
         while !Task.isCancelled, (try? preload?.step()) == true { try? await Task.sleep(for: .milliseconds(10)) }
     }
