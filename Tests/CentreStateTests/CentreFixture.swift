@@ -163,6 +163,7 @@ final class CentreFixture {
         }
         let applied = try store.apply(applications)
         compareOpenCounts()
+        compareDocumentCount()
         // A rewound store has no facts until its persons are derived.
         if FeedMirror.followsFixtures, rewoundAfter == nil { try mirror.follow(store) }
         return applied

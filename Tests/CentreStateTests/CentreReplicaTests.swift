@@ -129,8 +129,9 @@ struct CentreReplicaTests {
             hardState: HardState(term: 6, vote: 4, last: applied), compact: nil)
         try staged.prepare(write, owner: CentreFixture.owner)
         var wasCarriedOut = false
+        try SmallFile.renewFolder(follower.columnFolder)
         try follower.reopen { wasCarriedOut = try staged.carryOutPlan() }
-        #expect(wasCarriedOut)
+        #expect(wasCarriedOut && !SmallFile.exists(follower.columnFolder))
         #expect(try staged.carryOutPlan() == false)
         let stored = follower.log.stored(applied: try follower.store.applied())
         #expect(stored.hardState == write.hardState)

@@ -114,7 +114,7 @@ struct ColumnCountTests {
     // MARK: Random histories
 
     /// Blocks and destroys the data of a random person.
-    private static func destroyOne(in fixture: CentreFixture, _ dice: inout Dice) throws {
+    static func destroyOne(in fixture: CentreFixture, _ dice: inout Dice) throws {
         let subjects = try fixture.rows("SELECT DISTINCT subject FROM party ORDER BY subject")
             .compactMap { UInt64($0[0]) }
         guard !subjects.isEmpty else { return }
@@ -129,7 +129,7 @@ struct ColumnCountTests {
         }
     }
 
-    private static func enacting(on day: Day) -> ControlEntry {
+    static func enacting(on day: Day) -> ControlEntry {
         .decision(TestAuthority.decided(.editionEnacted(TestAuthority.edition(from: day))))
     }
 

@@ -52,7 +52,12 @@ struct JobCostTests {
 
     @Test func theQueriesOfARoundDoNotGrowWithCardsOrAuditEntries() throws {
         let (store, day) = (store, Day(20_515))
+        var upkeep = ColumnUpkeep(of: store, .init(records: 0, unsavedRows: .max))
+        func maintainColumns() throws -> Bool {
+            try upkeep.step(on: day) { try ColumnPreload(for: [], queriesOf: [], in: store) }
+        }
         let jobs: [String: () throws -> Any?] = [
+            "column cache": maintainColumns,
             "offices": { try (store.bodies(), store.seats()) },
             "bundles": { try store.bundleEpochs() },
             "returned decisions": { try store.returnedActCount() },
@@ -76,6 +81,7 @@ struct JobCostTests {
             try send(places.map { .suspect("P\($0)", Self.stranger($0), in: "75-\($0)") })
             try centre.fixture.apply([.own(places.map { _ in centre.fixture.entry(.access(Self.read)) })])
             try centre.fixture.finishDeferredWork()
+            try #require(try (0..<2_000).contains { _ in try !maintainColumns() })
             return try jobs.mapValues { try steps($0) }
         }
         for (job, small) in costs[0] { #expect(costs[1][job, default: 0] <= small + 100, "\(job)") }

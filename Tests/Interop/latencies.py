@@ -6,6 +6,7 @@ Exits with 1 if a request fails, and with 2 if an interactive one takes over a s
 
 import argparse
 import json
+import os
 import re
 import shutil
 import signal
@@ -73,11 +74,11 @@ class Browser:
         form = {"login": login, "next": "/en/help"} | proof(b.cluster.add_officer(b.centre, login, role))
         self.opener.open(f"{b.centre.url}/en/sign-in", urllib.parse.urlencode(form).encode(), 60).close()
 
-    def measure(self, path: str) -> None:
+    def measure(self, path: str, when: str = "") -> None:
         b, start = self.bench, self.bench.clock()
         with self.opener.open(f"{b.centre.url}/en/{path}", timeout=600) as page:
             page.read()
-        b.record(b.centre, f"page /{path} ({self.role})", b.clock() - start)
+        b.record(b.centre, f"page /{path} ({self.role}{when})", b.clock() - start)
 
 
 def wanted_checks(b: Latencies) -> None:
@@ -119,6 +120,24 @@ def await_caches(b: Latencies) -> None:
     print(f"the centre was idle {time.monotonic() - b.started:.0f} s after its start", flush=True)
 
 
+def restart(centre: Node) -> None:
+    """Starts the centre with none of its files in the page cache, as after a reboot."""
+    centre.stop()
+    for path in Path(centre.directory).rglob("*"):
+        if path.is_file():
+            with path.open("rb") as file:
+                os.fsync(file.fileno())
+                os.posix_fadvise(file.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
+    centre.start()
+
+
+def first_requests(b: Latencies, browser: Browser) -> None:
+    """Measures each page as the first request after a start."""
+    for path in ["", *PAGES]:
+        restart(b.centre)
+        browser.measure(path, ", after a start")
+
+
 def measure(b: Latencies) -> None:
     await_caches(b)
     lines = b.cluster.generate("KZ-75", 1000, seed=1000 + b.serial)
@@ -134,17 +153,18 @@ def measure(b: Latencies) -> None:
             browsers["supervisor"].measure(path)
         b.run(growth.SCENARIOS)
     wanted_checks(b)
+    status = Path(f"/proc/{b.centre.process.pid}/status").read_text()
+    print("peak memory of the centre:", *re.findall(r"VmHWM:\s*(.*)", status), flush=True)
+    first_requests(b, browsers["supervisor"])
 
 
 def report(b: Latencies) -> bool:
     """Prints the results, the slowest last. Returns true if no request took longer than the limit."""
-    print(f"{'milliseconds':52} {'sent to':9} {'runs':>4} {'first':>8} {'median':>8} {'slowest':>8}")
+    print(f"{'milliseconds':66} {'sent to':9} {'runs':>4} {'first':>8} {'median':>8} {'slowest':>8}")
     for (name, node), times in sorted(b.samples.items(), key=lambda row: statistics.median(row[1])):
-        print(f"{name:52} {node:9} {len(times):4} {times[0]:8.1f} {statistics.median(times):8.1f} {max(times):8.1f}")
+        print(f"{name:66} {node:9} {len(times):4} {times[0]:8.1f} {statistics.median(times):8.1f} {max(times):8.1f}")
     for failure in b.failures:
         print("FAILED:", failure)
-    status = Path(f"/proc/{b.centre.process.pid}/status").read_text()
-    print("peak memory of the centre:", *re.findall(r"VmHWM:\s*(.*)", status), flush=True)
     return all(max(times) <= LIMIT_MS for times in b.samples.values())
 
 

@@ -9,7 +9,7 @@ import Testing
 @testable import Node
 @testable import NodeBase
 
-/// Compares the columns that a leader preloads with those that requests read.
+/// Compares the columns that a centre node preloads with those that requests read.
 @Suite(.serialized, .timeLimit(.minutes(5)))
 struct ColumnPreloadTests {
     @Test func afterThePreloadNoFormAndNoQueryLoadsAColumn() async throws {
@@ -20,7 +20,8 @@ struct ColumnPreloadTests {
                 service.store.columns.columns.tables.mapValues { Set($0.columns.keys) }
             }
         }
-        await service.reports.preloadColumns()
+        var preload = try service.reports.preload(on: SystemClock.today)
+        try #require(try (0..<2_000).contains { _ in try !preload.step() })
         let (preloaded, today) = (try cached(), SystemClock.today)
         let forms = service.law.catalogue.edition(on: today).forms.filter { !$0.indicators.isEmpty }
         try #require(!preloaded.isEmpty && !forms.isEmpty)

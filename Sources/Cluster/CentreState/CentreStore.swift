@@ -40,6 +40,7 @@ package final class CentreStore: Sendable {
     /// Last applied index whose decisions `law` contains.
     let settledIndex = Atomic<UInt64>(0)
     let recordCount = RecordCount()
+    let documentCount = DocumentCount()
     let openEntries = OpenEntryCounts()
     let searchPairs = WantedMatchCache()
     package let conflictIndex = ConflictIndex()
@@ -119,6 +120,7 @@ package final class CentreStore: Sendable {
         let lastApplied = try file.read { try Self.applied($0) }
         settledIndex.store(lastApplied.number, ordering: .releasing)
         try file.read(recordCount.load)
+        documentCount.add(0, applied: lastApplied.number)
         try file.read(openEntries.reset)
         opening.learn(law.catalogue)
         let named = try file.read { try RecordNames(readingFrom: $0) }
@@ -394,18 +396,19 @@ package final class CentreStore: Sendable {
         defer { conflictIndex.endTransaction() }
         do {
             var last: UInt64?
-            var recordChange: Int64 = 0
+            var (recordChange, documents): (Int64, Int64) = (0, 0)
             var entryChanges: OpenEntryCounts.Tally?
             let (applied, indexing, names, table, law, sums) = try file.transaction(synced: false, mark: last) {
                 connection in
                 let work = try CentreApply(store: self, connection: connection)
                 let applied = try work.perform(entries) { try more() }
                 last = applied.entries.last?.mark.index.number
-                recordChange = work.recordChange
+                (recordChange, documents) = (work.recordChange, work.confirmedDocuments)
                 entryChanges = work.factNotes.isEverything ? nil : work.entryChanges
                 return (applied, work.indexing, work.preparer.names, work.likeness.table, work.changedLaw, work.sums)
             }
             recordCount.add(recordChange, applied: last)
+            documentCount.add(documents, applied: last)
             openEntries.add(entryChanges, applied: last)
             lastSums.withLock { $0 = Array(($0 + sums).suffix(StateComparison.sent)) }
             self.names.withLock { $0 = names }

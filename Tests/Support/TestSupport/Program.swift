@@ -37,7 +37,7 @@ package enum Program {
         }
 
         package var description: String {
-            "esep \(arguments.joined(separator: " ")): exit \(status)\n\(output.prefix(2000))\(errors.prefix(2000))"
+            "esep \(arguments.joined(separator: " ")): exit \(status)\n\(output.prefix(2000))\(errors.suffix(2000))"
         }
     }
 

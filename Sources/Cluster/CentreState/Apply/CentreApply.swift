@@ -56,6 +56,7 @@ final class CentreApply {
     var destroyedBeside: [SubjectNumber: Set<UInt32>] = [:]
     /// Records that this transaction has inserted, less those that it has deleted.
     var recordChange: Int64 = 0
+    var confirmedDocuments: Int64 = 0
     /// Open register entries that this transaction has inserted, less those that it has deleted.
     var entryChanges = OpenEntryCounts.Tally()
     var judging = PendingRuleChecks()

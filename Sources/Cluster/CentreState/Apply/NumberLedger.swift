@@ -23,6 +23,7 @@ struct NumberLedger: ApplyComponent {
         let serial = try givenNumber(of: entry, anchor: anchor) ?? nextNumber()
         let insert = try statements[.insertConfirmed]
         try insert.run(serial.packed, anchor)
+        apply.confirmedDocuments += 1
         return serial
     }
 

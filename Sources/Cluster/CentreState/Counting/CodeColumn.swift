@@ -2,9 +2,15 @@
 final class CodeColumn {
     /// Read access for loops, without counted references. It is valid until the column changes.
     struct Codes {
-        fileprivate let bytes: UnsafeRawBufferPointer
-        fileprivate let shift: Int
-        fileprivate let mask: UInt32
+        private let bytes: UnsafeRawBufferPointer
+        private let shift: Int
+        private let mask: UInt32
+
+        init(_ bytes: UnsafeRawBufferPointer, shift: Int) {
+            self.bytes = bytes
+            self.shift = shift
+            mask = .max >> (32 - (8 << shift))
+        }
 
         /// Reads four bytes whatever the width, so that one loop without a branch serves all widths.
         @inline(__always) subscript(row: Int) -> Int {
@@ -35,7 +41,7 @@ final class CodeColumn {
 
     var bytes: Int { storage.count }
 
-    var codes: Codes { Codes(bytes: UnsafeRawBufferPointer(storage), shift: shift, mask: .max >> (32 - (8 << shift))) }
+    var codes: Codes { Codes(UnsafeRawBufferPointer(storage), shift: shift) }
 
     /// Makes room for this number of rows. New rows are empty.
     func reserve(_ rows: Int) {
@@ -53,6 +59,19 @@ final class CodeColumn {
         Self.store(code, at: row, shift, in: storage)
     }
 
+    /// Sets some rows at once.
+    ///
+    /// - Parameter code: returns the code for a place in `order`, which is at most `highest`.
+    @inline(__always) func fill(_ order: [Int], of rows: Int, highest: Int, code: (Int) -> Int) {
+        while shift < Self.shift(for: highest) { widen() }
+        reserve(rows)
+        let (bytes, shift) = (storage, shift)
+        for (place, row) in order.enumerated() { Self.store(code(place), at: row, shift, in: bytes) }
+    }
+
+    /// Returns the binary logarithm of the bytes that a code needs.
+    static func shift(for code: Int) -> Int { code < 1 << 8 ? 0 : code < 1 << 16 ? 1 : 2 }
+
     private func widen() {
         precondition(shift < 2, "a column has more than 2^32 different values")
         let (narrow, wider) = (codes, Self.zeros(capacity << (shift + 1)))
@@ -62,7 +81,8 @@ final class CodeColumn {
         shift += 1
     }
 
-    private static func store(_ code: Int, at row: Int, _ shift: Int, in bytes: UnsafeMutableRawBufferPointer) {
+    @inline(__always) static func store(_ code: Int, at row: Int, _ shift: Int, in bytes: UnsafeMutableRawBufferPointer)
+    {
         switch shift {
         case 0: bytes[row] = UInt8(code)
         case 1: bytes.storeBytes(of: UInt16(code).littleEndian, toByteOffset: row << 1, as: UInt16.self)

@@ -10,9 +10,6 @@ package struct ColumnPreload: Sendable {
     /// Columns in one step for queries. A count waits for the running step, so it must be short.
     private static let queryColumnsPerStep = 4
 
-    /// A smaller store loads the columns of any form in a fraction of a second.
-    package static func isUseful(in store: CentreStore) -> Bool { store.recordCount.latest >= 200_000 }
-
     /// Covers the columns of these plans and those of `PunctualityCounts`, and then the query fields of these kinds.
     package init(for plans: [CountPlan], queriesOf kinds: [CardKind], in store: CentreStore) throws(StorageError) {
         let all = plans + PunctualityCounts(store: store, law: store.law).plans(for: nil)
@@ -30,7 +27,7 @@ package struct ColumnPreload: Sendable {
     }
 
     /// Returns false when all tables are loaded, or when the next one could evict columns that requests have used.
-    package mutating func step() throws(StorageError) -> Bool {
+    mutating func step() throws(StorageError) -> Bool {
         guard let (kind, cells) = remaining.popFirst() else { return false }
         return try store.columns.read(store) { count, _ in
             if count.isHalfFull { return false }

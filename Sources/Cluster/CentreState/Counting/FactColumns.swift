@@ -10,8 +10,16 @@ import Musl
 
 /// Columns of the fact tables in memory, within a budget. A column is loaded when a count first needs it.
 ///
-/// The columns belong to one node, and no stored or sent byte depends on them.
+/// The columns and their files belong to one node. Nothing in the store or in a message depends on them.
 final class FactColumns {
+    struct Progress: Equatable {
+        /// Number of rows that were changed or scanned, and so can be missing in the files.
+        var rows = 0
+        /// Number of times that columns were dropped because changes were too many or unknown.
+        var losses = 0
+    }
+
+    private(set) var progress = Progress()
     /// Bytes that columns may keep between two counts.
     let budget: Int
     /// Columns by the name of their table. Below level 5, two kinds can share a table.
@@ -40,8 +48,12 @@ final class FactColumns {
             case .person(let subject): try persons?.refresh(subject, connection)
             }
         }
-        // Reading such a table once takes less time than a search for each row.
-        tables = tables.filter { $0.value.stale.count <= max(4_096, $0.value.records.count / 4) }
+        guard !notes.isEmpty else { return }
+        progress.rows += notes.count
+        let kept = tables.filter { $0.value.stale.count <= TableColumns.staleLimit(rows: $0.value.records.count) }
+        guard kept.count < tables.count else { return }
+        tables = kept
+        progress.losses += 1
         dropUnusedCodes()
     }
 
@@ -52,7 +64,7 @@ final class FactColumns {
             for cell in cells { tables[table.name]?.columns[cell]?.lastUse = counts }
         }
         for (table, cells) in needed {
-            let loaded = tables[table.name] ?? TableColumns()
+            let loaded = tables[table.name] ?? TableColumns(number: counts)
             try loaded.refresh(table, connection)
             var new: [FactCell: CodeColumn] = [:]
             for cell in cells where loaded.columns[cell] == nil {
@@ -60,10 +72,25 @@ final class FactColumns {
                 new[cell]?.lastUse = counts
             }
             guard !new.isEmpty else { continue }
-            try loaded.load(new, of: table, source, connection)
+            try load(new, of: table, into: loaded, source, connection)
             tables[table.name] = loaded
             shrink(usedBefore: counts)
         }
+    }
+
+    private func load(
+        _ new: [FactCell: CodeColumn], of table: FactTable, into loaded: TableColumns, _ source: FactSource,
+        _ connection: Connection
+    ) throws {
+        if let store = source.savedBy, let files = try ColumnFiles(of: store, connection) {
+            let isFirst = loaded.columns.isEmpty
+            let changed = try loaded.restore(new, of: table, from: files, connection)
+            if isFirst { progress.rows += changed }
+        }
+        let missing = new.filter { loaded.columns[$0.key] == nil }
+        guard !missing.isEmpty else { return }
+        try loaded.load(missing, of: table, source, connection)
+        progress.rows += loaded.records.count
     }
 
     private func values(of cell: FactCell, _ source: FactSource, _ connection: Connection) throws -> ValueCodes {
@@ -91,7 +118,9 @@ final class FactColumns {
         }
     }
 
-    func dropAll() {
+    /// - Parameter isLoss: false after a read error, which another preload would only repeat.
+    func dropAll(isLoss: Bool = false) {
+        if isLoss { progress.losses += 1 }
         tables = [:]
         dropUnusedCodes()
     }
@@ -137,7 +166,9 @@ final class LiveFactColumns: @unchecked Sendable {
             // Otherwise clients with a short timeout would keep a large column from ever being loaded.
             return try ReadInterruption.suspended {
                 try follow(store.pendingNotes, connection)
-                return try body(FactCount(columns, of: store.tables, from: .present, connection), connection)
+                var source = FactSource.present
+                if SmallFile.exists(ColumnFiles.folder(ofStore: store.file.path)) { source.savedBy = store }
+                return try body(FactCount(columns, of: store.tables, from: source, connection), connection)
             }
         }
     }
@@ -153,7 +184,7 @@ final class LiveFactColumns: @unchecked Sendable {
         let applied = try CentreStore.applied(connection)
         let notes = pending.take(after: index, upTo: applied)
         index = applied
-        guard let notes else { return columns.dropAll() }
+        guard let notes else { return columns.dropAll(isLoss: true) }
         do {
             try columns.take(notes, connection)
         } catch {

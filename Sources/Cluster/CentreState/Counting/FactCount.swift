@@ -165,6 +165,15 @@ struct FactCount {
         }
     }
 
+    /// Reads the changed rows of all loaded tables.
+    @discardableResult
+    func refresh() throws -> FactColumns.Progress {
+        try load(tables.filter { loaded($0.value)?.stale.isEmpty == false }.mapValues { _ in [] })
+        return columns.progress
+    }
+
+    func loaded(_ table: FactTable) -> TableColumns? { columns.tables[table.name] }
+
     var isHalfFull: Bool { columns.bytes > columns.budget / 2 }
 
     private func batches(of plans: [CountPlan]) -> [Batch] {

@@ -30,7 +30,7 @@ struct FactCell: Hashable {
     var isSubject: Bool { if case .subject = source { true } else { false } }
 
     /// Returns the SQL for the value. Without the table's alias, SQLite would take an unknown name for a text.
-    fileprivate func expression(in table: FactTable) -> String {
+    func expression(in table: FactTable) -> String {
         switch source {
         case .day: "fact.day"
         case .isLate: "fact.is_late"
@@ -59,6 +59,8 @@ struct FactCell: Hashable {
 /// Loaded columns of one fact table. A record keeps its row. The row of a record that no longer counts is empty in all
 /// columns, also in that of the accounting day, which every count tests.
 final class TableColumns {
+    /// Differs each time that a table is loaded anew, with other rows.
+    let number: Int
     /// Anchor of each row.
     private(set) var records: [Int64] = []
     var columns: [FactCell: CodeColumn] = [:]
@@ -67,6 +69,11 @@ final class TableColumns {
     /// Number of the first rows, whose anchors ascend. `later` has the rows after them.
     private var sorted = 0
     private var later: [Int64: UInt32] = [:]
+
+    init(number: Int) { self.number = number }
+
+    /// Above this number of changed rows, reading a table once takes less time than a search for each of them.
+    static func staleLimit(rows: Int) -> Int { max(4_096, rows / 4) }
 
     /// Bytes without those of the columns' values.
     var bytes: Int {
@@ -82,10 +89,39 @@ final class TableColumns {
         defer { rows.reset() }
         var row = -1
         while try rows.next() {
-            let anchor = rows.integer(0)
-            row = row + 1 < records.count && records[row + 1] == anchor ? row + 1 : find(anchor) ?? append(anchor)
+            row = self.row(of: rows.integer(0), after: row)
             Self.read(rows, into: loaded, at: row)
         }
+        add(new)
+    }
+
+    /// Reads further columns from their files, as far as these are valid.
+    ///
+    /// - Returns: number of records that have changed since the files were saved.
+    func restore(
+        _ new: [FactCell: CodeColumn], of table: FactTable, from files: ColumnFiles, _ connection: Connection
+    ) throws -> Int {
+        guard let (saved, changed) = try files.rows(of: table) else { return 0 }
+        var row = -1
+        let order = saved.anchors.map {
+            row = self.row(of: $0, after: row)
+            return row
+        }
+        let restored = try new.filter { cell, column in
+            guard let bytes = try files.column(cell, of: table, saved) else { return false }
+            ColumnEncoding.read(bytes, into: column, order, rows: records.count)
+            return true
+        }
+        if !restored.isEmpty { try read(changed, into: restored, table, connection) }
+        add(restored)
+        return changed.count
+    }
+
+    private func row(of anchor: Int64, after last: Int) -> Int {
+        last + 1 < records.count && records[last + 1] == anchor ? last + 1 : find(anchor) ?? append(anchor)
+    }
+
+    private func add(_ new: [FactCell: CodeColumn]) {
         columns.merge(new) { $1 }
         for column in columns.values { column.reserve(records.count) }
     }
@@ -93,9 +129,16 @@ final class TableColumns {
     /// Reads the stale rows again.
     func refresh(_ table: FactTable, _ connection: Connection) throws {
         guard !stale.isEmpty else { return }
+        try read(stale.sorted(), into: columns, table, connection)
+        stale = []
+    }
+
+    private func read(
+        _ anchors: [Int64], into columns: [FactCell: CodeColumn], _ table: FactTable, _ connection: Connection
+    ) throws {
         let (list, loaded) = Self.selection(of: columns, in: table)
         let select = try connection.statement("SELECT \(list) FROM \(table.name) AS fact WHERE fact.record = ?")
-        for anchor in stale.sorted() {
+        for anchor in anchors {
             select.bind(anchor)
             defer { select.reset() }
             if try select.next() {
@@ -104,7 +147,6 @@ final class TableColumns {
                 for column in loaded { column.set(0, at: row) }
             }
         }
-        stale = []
     }
 
     /// Returns the list of a `SELECT` with the anchor, and the columns in its order. The order is fixed, because a

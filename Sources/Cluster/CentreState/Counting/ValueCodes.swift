@@ -38,7 +38,9 @@ final class ValueCodes {
     /// Value of each code as a number. A text counts as 0, because an edition can ask for the sum of any field.
     var numbers: [Int64] { form == .integer ? integers : Array(repeating: 0, count: count) }
 
-    func text(of code: Int) -> String { String(decoding: texts[textEnds[code - 1]..<textEnds[code]], as: UTF8.self) }
+    func text(of code: Int) -> String { String(decoding: bytes(of: code), as: UTF8.self) }
+
+    func bytes(of code: Int) -> ArraySlice<UInt8> { texts[textEnds[code - 1]..<textEnds[code]] }
 
     /// Returns the code of an integer; 0 if no row ever had it.
     func find(_ integer: Int64) -> Int { Int(slots[slot(of: integer)]) }

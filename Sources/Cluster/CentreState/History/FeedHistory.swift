@@ -1,3 +1,4 @@
+import Consensus
 import Records
 package import Storage
 import Synchronization
@@ -17,13 +18,33 @@ package struct FeedHistory {
     }
 
     /// State of the logs at a position.
-    private struct Point {
+    struct Point {
         var index: Int64
         /// Address of the last entry of each author.
         var frontiers: [AuthorNumber: Int64] = [:]
         var milliseconds: UInt64 = 0
         var stamp = ""
+
+        /// Returns the records whose rows in a fact table can have changed since this point, ascending. Some can be of
+        /// other kinds. Returns nil if there are more than the limit.
+        func changedRecords(of table: FactTable, limit: Int, _ connection: Connection) throws -> [Int64]? {
+            var records = try connection.rows(
+                "SELECT record FROM feed_change INDEXED BY feed_change_of_index WHERE idx > ? AND +record >= 0 LIMIT ?",
+                index, Int64(limit + 1)
+            ) { $0.integer(0) }
+            let authors = try connection.rows("SELECT number FROM author") { AuthorNumber(UInt32($0.integer(0))) }
+            for author in authors where records.count <= limit {
+                let first = LogAddress(author: author, index: 0).packed
+                records += try connection.rows(
+                    "SELECT record FROM \(table.name) WHERE record > ? AND record < ? LIMIT ?",
+                    frontiers[author] ?? first, first + 1 << 40, Int64(limit + 1)
+                ) { $0.integer(0) }
+            }
+            return records.count <= limit ? records.sorted() : nil
+        }
     }
+
+    static let stampBytes = 32
 
     /// Changed lines above which a page is sent as a whole.
     private static let lineLimit = 256
@@ -104,10 +125,20 @@ package struct FeedHistory {
 
     /// Returns nil unless this store gives the same stamp to its position.
     private func point(of stamp: String, _ connection: Connection) throws -> Point? {
-        guard let index = Int64(stamp.prefix(16), radix: 16), index <= present.index,
-            let point = try Self.point(at: index, key, layout, connection), point.stamp == stamp
+        try Self.point(of: stamp, key, layout, connection).flatMap { $0.index <= present.index ? $0 : nil }
+    }
+
+    /// Returns nil unless the connection's snapshot includes the position, and gives it the same stamp.
+    static func point(of stamp: String, _ key: ShortHash, _ layout: String, _ connection: Connection) throws -> Point? {
+        guard let index = Int64(stamp.prefix(16), radix: 16), try index <= CentreStore.applied(connection).number,
+            let point = try point(at: index, key, layout, connection), point.stamp == stamp
         else { return nil }
         return point
+    }
+
+    /// Returns the stamp of the connection's snapshot; nil if the store keeps no changes yet.
+    static func stamp(_ key: ShortHash, _ layout: String, _ connection: Connection) throws -> String? {
+        try point(at: Int64(CentreStore.applied(connection).number), key, layout, connection)?.stamp
     }
 
     private static func point(

@@ -25,7 +25,7 @@ package struct CentreExport {
     package var clusterMark: String { String(store.blind.short(Array("export".utf8)), radix: 16) }
 
     package func documentCount() throws(StorageError) -> UInt64 {
-        try store.file.read { try $0.row("SELECT count(*) FROM confirmed") { UInt64($0.integer(0)) } ?? 0 }
+        try store.file.read(store.documentCount.read)
     }
 
     package func anchors(after anchor: Int64, limit: Int) throws(StorageError) -> [Int64] {

@@ -70,7 +70,7 @@ package enum SmallFile {
     }
 
     /// Creates an empty folder with mode 0700 in place of an existing one.
-    static func renewFolder(_ path: String) throws(StorageError) {
+    package static func renewFolder(_ path: String) throws(StorageError) {
         try removeFolder(path)
         guard mkdir(path, 0o700) == 0 else { throw failure(path) }
     }

@@ -1,7 +1,7 @@
 import Admin
 import CentreState
-import Consensus
 import Law
+package import Logging
 import NodeBase
 import Replication
 import Reports
@@ -10,27 +10,42 @@ import Storage
 import StoreBase
 
 extension ReportOperations {
-    /// Counts the open register entries, and then fills the column cache whenever this node becomes the leader. The
-    /// first request for the registers, a form or a query would otherwise wait for seconds.
-    package func preloadCounts() async {
-        if ColumnPreload.isUseful(in: store) { await withTaskExecutorPreference(Self.counts) { await countEntries() } }
-        var wasNeeded = false
-        repeat {
-            let isNeeded = acts.node.published.openTerm != nil && ColumnPreload.isUseful(in: store)
-            if isNeeded, !wasNeeded { await withTaskExecutorPreference(Self.counts) { await preloadColumns() } }
-            wasNeeded = isNeeded
-        } while (try? await Task.sleep(for: .seconds(1))) != nil
+    private static let totals = BlockingThread("esep.totals")
+
+    /// Runs until the task is cancelled. Followers run it too, because any of them can become the leader.
+    package func maintainCaches(logger: Logger) async {
+        await withDiscardingTaskGroup { group in
+            group.addTask(executorPreference: Self.totals) { await preloadTotals() }
+            group.addTask(executorPreference: Self.counts) { await maintainColumns(logger: logger) }
+        }
     }
 
-    /// After a failure, the next request counts them and reports the error.
-    private func countEntries() async {
-        let untilStop = ReadInterruption { Task.isCancelled }
-        ReadInterruption.$current.withValue(untilStop) { _ = try? store.accounts.openCounts() }
+    /// Counts the open register entries and the documents of a large store, so that no request has to. After a failure,
+    /// the next request counts them and reports the error.
+    private func preloadTotals() async {
+        guard ColumnUpkeep(of: store).isUseful else { return }
+        ReadInterruption.$current.withValue(ReadInterruption { Task.isCancelled }) {
+            _ = try? store.accounts.openCounts()
+            _ = try? CentreExport(store).documentCount()
+        }
     }
 
-    /// After a failure, the next request loads its own columns and reports the error.
-    func preloadColumns() async {
-        let today = SystemClock.today
+    private func maintainColumns(logger: Logger) async {
+        var upkeep = ColumnUpkeep(of: store)
+        var pause = Duration.zero
+        while (try? await Task.sleep(for: pause)) != nil {
+            let today = SystemClock.today
+            do {
+                // The short pause lets waiting counts run.
+                pause = try upkeep.step(on: today) { try preload(on: today) } ? .milliseconds(10) : .seconds(1)
+            } catch {
+                logger.warning("reports can be slow, because the column cache was not loaded or saved: \(error)")
+                pause = .seconds(60)
+            }
+        }
+    }
+
+    func preload(on today: Day) throws(StorageError) -> ColumnPreload {
         let edition = law.catalogue.edition(on: today)
         let plans = edition.forms.flatMap { form -> [CountPlan] in
             let period = ReportPeriod(holding: today, length: ReportSchedule.length(of: form))
@@ -40,8 +55,6 @@ extension ReportOperations {
             guard let counting = try? Self.counting(form, edition, period) else { return [] }
             return counting.plans + ((try? PublicCounting(counting))?.plans ?? []) + sections.flatMap(\.plans)
         }
-        var preload = try? ColumnPreload(for: plans, queriesOf: edition.kinds, in: store)
-        // The pause lets waiting counts run.
-        while !Task.isCancelled, (try? preload?.step()) == true { try? await Task.sleep(for: .milliseconds(10)) }
+        return try ColumnPreload(for: plans, queriesOf: edition.kinds, in: store)
     }
 }

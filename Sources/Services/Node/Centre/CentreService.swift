@@ -213,7 +213,7 @@ final class CentreService: SignalledNode {
         group.addTask { await returned.tendReturnedActs() }
         group.addTask { await late.tendLateCards() }
         group.addTask { await self.reports.comparePublications() }
-        group.addTask { await self.reports.preloadCounts() }
+        group.addTask { await self.reports.maintainCaches(logger: self.logger) }
         group.addTask(executorPreference: BlockingThread.indexing) { await self.recordQueries.tendConflicts() }
     }
 
