@@ -197,11 +197,40 @@ struct ColumnFileTests {
         #expect(try stored[0] == 3 && Set(stored[1...3]) == subjects())
     }
 
+    @Test func anInterruptedSaveLeavesTheEarlierFilesValidAndAFinishedOneDeletesThem() throws {
+        let (fixture, almaty, upkeep) = try saved()
+        let before = fixture.columnFiles
+        try fixture.search(4, at: almaty)
+        try fixture.damage("DELETE FROM fact_wn_1 WHERE name = 'MVD/W1'")
+        let table = try #require(fixture.store.tables["WN-1"])
+        for _ in 0..<5_000 {
+            #expect(try fixture.values(of: table, fromFiles: true).rows.count == 4)
+            guard try upkeep.step() else { break }
+        }
+        #expect(fixture.columnFiles != before && fixture.columnFiles.count == before.count)
+    }
+
+    /// The test deletes the rows itself, so only the file can have the totals.
+    @Test(arguments: [false, true])
+    func totalsOutlastARestartUnlessTheStoreHasMovedOn(isKilled: Bool) throws {
+        let (fixture, almaty, _) = try saved()
+        try fixture.reopen()
+        let file = URL(fileURLWithPath: fixture.columnFolder + "/totals")
+        let earlier = try Data(contentsOf: file)
+        try fixture.search(4, at: almaty)
+        try fixture.reopen {
+            try fixture.damage("DELETE FROM account; DELETE FROM confirmed")
+            if isKilled { try earlier.write(to: file) }
+        }
+        #expect(try fixture.store.accounts.openCounts() == (isKilled ? [:] : ["3": 4]))
+        #expect(try CentreExport(fixture.store).documentCount() == (isKilled ? 0 : 4))
+    }
+
     @Test func unchangedColumnsAreNotSavedAgainAfterAStart() throws {
         let (fixture, _, _) = try saved()
         try fixture.apply([.own([])])
-        let before = try fixture.columnFiles.map { try Data(contentsOf: $0) }
         try fixture.reopen()
+        let before = try fixture.columnFiles.map { try Data(contentsOf: $0) }
         try Upkeep(fixture).finish()
         #expect(try fixture.columnFiles.map { try Data(contentsOf: $0) } == before)
         #expect(fixture.store.columns.columns.progress.rows == 0, "no table is scanned")

@@ -22,6 +22,7 @@ package final class CentreStore: Sendable {
     package let applying: ApplyCrashMarker
     package let cluster: [UInt8]
     let owner: FileOwner
+    private let isReadOnly: Bool
     private let holder: CentreLawHolder
     /// Level of the group after the last committed transaction.
     package let levelInForce: LevelInForce
@@ -86,6 +87,7 @@ package final class CentreStore: Sendable {
         applying = ApplyCrashMarker(besideStore: path)
         cluster = owner.cluster
         self.owner = owner
+        self.isReadOnly = isReadOnly
         self.blind = blind
         self.opening = opening
         let base = NationLaw(
@@ -122,6 +124,7 @@ package final class CentreStore: Sendable {
         try file.read(recordCount.load)
         documentCount.add(0, applied: lastApplied.number)
         try file.read(openEntries.reset)
+        try file.read { try SavedTotals.load(into: self, $0) }
         opening.learn(law.catalogue)
         let named = try file.read { try RecordNames(readingFrom: $0) }
         names.withLock { $0 = named }
@@ -182,6 +185,8 @@ package final class CentreStore: Sendable {
     package func close() throws(StorageError) {
         // A file that was closed in order is durable.
         index.makeStoreDurable = nil
+        // Without the file, the next start counts again.
+        if !isReadOnly { try? file.read { try SavedTotals.save(of: self, $0) } }
         try file.close()
         // Tasks can hold a closed store while the one that replaces it loads its own columns.
         columns.release()

@@ -81,8 +81,8 @@ final class CodeColumn {
         shift += 1
     }
 
-    @inline(__always) static func store(_ code: Int, at row: Int, _ shift: Int, in bytes: UnsafeMutableRawBufferPointer)
-    {
+    @inline(__always)
+    static func store(_ code: Int, at row: Int, _ shift: Int, in bytes: UnsafeMutableRawBufferPointer) {
         switch shift {
         case 0: bytes[row] = UInt8(code)
         case 1: bytes.storeBytes(of: UInt16(code).littleEndian, toByteOffset: row << 1, as: UInt16.self)

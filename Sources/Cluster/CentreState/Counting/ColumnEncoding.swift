@@ -54,15 +54,8 @@ enum ColumnEncoding {
         guard count > 0 else { return }
         let integers = integers(in: bytes.dropFirst(8).prefix(8 * count))
         bytes.dropFirst(8 + 8 * count).withUnsafeBytes { bytes in
-            var (start, renumbered) = (0, [0])
-            for integer in integers {
-                if values.form == .integer {
-                    renumbered.append(values.insert(integer))
-                } else {
-                    renumbered.append(values.insert(.init(rebasing: bytes[start..<start + Int(integer)])))
-                    start += Int(integer)
-                }
-            }
+            let start = values.form == .integer ? 0 : Int(integers.reduce(0, +))
+            let renumbered = values.insert(distinct: integers, .init(rebasing: bytes[..<start]))
             let codes = CodeColumn.Codes(.init(rebasing: bytes[start...]), shift: CodeColumn.shift(for: count))
             column.fill(order, of: rows, highest: renumbered.max() ?? 0) { renumbered[codes[$0]] }
         }

@@ -14,7 +14,9 @@ package struct ColumnPreload: Sendable {
     package init(for plans: [CountPlan], queriesOf kinds: [CardKind], in store: CentreStore) throws(StorageError) {
         let all = plans + PunctualityCounts(store: store, law: store.law).plans(for: nil)
         self.store = store
-        let first = try store.columns.read(store) { count, _ in count.cells(of: all) }
+        let (first, areSaved) = try store.columns.read(store) { count, connection in
+            (count.cells(of: all), try ColumnFiles(in: store, connection)?.areCurrent ?? false)
+        }
         remaining = first.map { ($0, $1) }[...]
         for kind in kinds {
             let persons = (store.tables[kind.code]?.slots ?? []).map { FactCell(.subject($0)) }
@@ -24,6 +26,8 @@ package struct ColumnPreload: Sendable {
                 remaining.append((kind.code, Set(cells[start...].prefix(Self.queryColumnsPerStep))))
             }
         }
+        // Files are read one by one anyway, so shorter steps cost little.
+        if areSaved { remaining = remaining.flatMap { kind, cells in cells.map { (kind, [$0]) } }[...] }
     }
 
     /// Returns false when all tables are loaded, or when the next one could evict columns that requests have used.

@@ -10,6 +10,8 @@ struct ColumnSaving {
         /// `TableColumns.number` of the columns that `order` is valid for.
         var number: Int
         var rows: ColumnFiles.Rows
+        /// It is written last, so that an interrupted save leaves the earlier files valid.
+        var rowsFile: ColumnFiles.File
         /// Row in memory of each saved row. Ascending anchors need no hash table when they are loaded.
         var order: [Int]
         var remaining: [FactCell]
@@ -18,6 +20,7 @@ struct ColumnSaving {
     private let store: CentreStore
     private var remaining: [FactTable]
     private var current: Table?
+    private var hasBegun = false
     /// Time that the steps have taken.
     private(set) var duration = Duration.zero
 
@@ -35,26 +38,27 @@ struct ColumnSaving {
                 (remaining, current) = ([], nil)
                 return nil
             }
+            // Later, an outdated folder must stay so. `ColumnUpkeep` then deletes it, and saves all tables again.
+            if !hasBegun { try files.makeCurrent() }
+            hasBegun = true
             try count.refresh()
             if let cell = current?.remaining.popLast() { return try file(of: cell, count, files) }
-            current = nil
-            return try remaining.popLast().flatMap { try begin($0, count, files) }
+            if let done = current.take() { return done.rowsFile }
+            current = try remaining.popLast().flatMap { try begin($0, count, files) }
+            return nil
         }
         try next?.write()
         return current != nil || !remaining.isEmpty
     }
 
-    private mutating func begin(_ table: FactTable, _ count: FactCount, _ files: ColumnFiles) throws -> ColumnFiles
-        .File?
-    {
-        try files.makeCurrent()
+    private func begin(_ table: FactTable, _ count: FactCount, _ files: ColumnFiles) throws -> Table? {
         guard let loaded = count.loaded(table), !loaded.records.isEmpty else { return nil }
         let records = loaded.records
         let order = records.indices.sorted { records[$0] < records[$1] }
         guard let (file, rows) = try files.file(of: order.map { records[$0] }, in: table) else { return nil }
-        current = Table(
-            kind: table.kind, number: loaded.number, rows: rows, order: order, remaining: Array(loaded.columns.keys))
-        return file
+        return Table(
+            kind: table.kind, number: loaded.number, rows: rows, rowsFile: file, order: order,
+            remaining: Array(loaded.columns.keys))
     }
 
     private func file(of cell: FactCell, _ count: FactCount, _ files: ColumnFiles) throws -> ColumnFiles.File? {

@@ -7,6 +7,14 @@ final class DocumentCount: Sendable {
     /// `added` counts the documents of this process up to `applied`, and `base` those before.
     private let state = Mutex<(applied: UInt64, added: Int64, base: Int64?)>((0, 0, nil))
 
+    /// Takes the count from an earlier process. Call it before the first commit.
+    func begin(with documents: Int64) { state.withLock { $0.base = documents } }
+
+    /// Returns the count at a position, if it is in memory.
+    func known(at applied: UInt64) -> Int64? {
+        state.withLock { state in state.applied == applied ? state.base.map { $0 + state.added } : nil }
+    }
+
     func add(_ documents: Int64, applied: UInt64?) {
         state.withLock { $0 = (applied ?? $0.applied, $0.added + documents, $0.base) }
     }

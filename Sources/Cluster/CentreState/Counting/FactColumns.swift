@@ -82,7 +82,7 @@ final class FactColumns {
         _ new: [FactCell: CodeColumn], of table: FactTable, into loaded: TableColumns, _ source: FactSource,
         _ connection: Connection
     ) throws {
-        if let store = source.savedBy, let files = try ColumnFiles(of: store, connection) {
+        if let store = source.savedBy, let files = try ColumnFiles(in: store, connection) {
             let isFirst = loaded.columns.isEmpty
             let changed = try loaded.restore(new, of: table, from: files, connection)
             if isFirst { progress.rows += changed }
@@ -167,7 +167,7 @@ final class LiveFactColumns: @unchecked Sendable {
             return try ReadInterruption.suspended {
                 try follow(store.pendingNotes, connection)
                 var source = FactSource.present
-                if SmallFile.exists(ColumnFiles.folder(ofStore: store.file.path)) { source.savedBy = store }
+                source.savedBy = store
                 return try body(FactCount(columns, of: store.tables, from: source, connection), connection)
             }
         }

@@ -8,7 +8,7 @@ struct FactSource {
     var subjects: String
     /// Value of the parameter `?1`, which every text must then have; nil for texts without a parameter.
     var position: Int64?
-    /// Store whose `ColumnFiles` hold these rows; nil to read only the tables.
+    /// Store whose `ColumnFiles` can hold these rows; nil to read only the tables.
     var savedBy: CentreStore?
 
     static var present: FactSource { FactSource(rows: \.name, subjects: "subject") }

@@ -8,13 +8,13 @@ import Synchronization
 final class OpenEntryCounts: Sendable {
     /// Entries that no document has ended, by register and last day. Expiry writes no row, so a read omits past days.
     struct Tally {
-        private struct Group: Hashable {
+        struct Group: Hashable {
             var type: String
             /// Nil for entries without a term.
             var until: Int64?
         }
 
-        private var counts: [Group: Int64] = [:]
+        var counts: [Group: Int64] = [:]
 
         init() {}
 
@@ -76,6 +76,17 @@ final class OpenEntryCounts: Sendable {
 
     /// Discards all counts. Call it before the first commit.
     func reset(_ connection: Connection) throws { add(nil, applied: try CentreStore.applied(connection).number) }
+
+    /// Takes counts from an earlier process. Call it before the first commit.
+    func begin(with tally: Tally, on day: Day) { state.withLock { $0.base = (tally, day) } }
+
+    /// Returns the counts at a position, if they are in memory. They lack entries that had expired by the day.
+    func known(at applied: UInt64) -> (tally: Tally, day: Day)? {
+        let known = state.withLock { $0 }
+        guard var base = known.base, known.applied == applied else { return nil }
+        base.tally.add(known.changes)
+        return base
+    }
 
     /// Takes a committed transaction.
     ///

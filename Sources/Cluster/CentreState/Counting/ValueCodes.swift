@@ -73,15 +73,53 @@ final class ValueCodes {
         return occupy(slot)
     }
 
+    /// Inserts values that differ from each other, and returns code 0 followed by their codes.
+    ///
+    /// - Parameter numbers: the integers, or the lengths of the texts in `bytes`.
+    func insert(distinct numbers: [Int64], _ bytes: UnsafeRawBufferPointer) -> [Int] {
+        // The first values need no comparison, and each comparison would miss the CPU's cache.
+        let isFirst = count == 1 && form != .set
+        if isFirst { append(numbers, bytes) }
+        widen(for: isFirst ? count : count + numbers.count, hasNewValues: isFirst)
+        if isFirst { return Array(0..<count) }
+        if form == .integer { return [0] + numbers.map { insert($0) } }
+        var end = 0
+        return [0]
+            + numbers.map { length in
+                end += Int(length)
+                return insert(UnsafeRawBufferPointer(rebasing: bytes[end - Int(length)..<end]))
+            }
+    }
+
+    /// Leaves room for further values, which would otherwise double the arrays.
+    private func append(_ numbers: [Int64], _ bytes: UnsafeRawBufferPointer) {
+        count += numbers.count
+        if form == .integer {
+            integers.reserveCapacity(count + count / 8)
+            integers += numbers
+        } else {
+            texts.reserveCapacity(bytes.count + bytes.count / 8)
+            textEnds.reserveCapacity(count + count / 8)
+            texts += bytes
+            var end = 0
+            textEnds += numbers.map {
+                end += Int($0)
+                return end
+            }
+        }
+    }
+
     private func occupy(_ slot: Int) -> Int {
         slots[slot] = UInt32(count)
         count += 1
-        if count * 2 > slots.count { widen() }
+        widen(for: count)
         return count - 1
     }
 
-    private func widen() {
-        var wider = [UInt32](repeating: 0, count: slots.count * 2)
+    /// Makes the hash table large enough for this number of codes.
+    private func widen(for codes: Int, hasNewValues: Bool = false) {
+        guard codes * 2 > slots.count || hasNewValues else { return }
+        var wider = [UInt32](repeating: 0, count: max(16, 1 << (Int.bitWidth - (codes * 2 - 1).leadingZeroBitCount)))
         let (integers, ends, mask) = (integers, textEnds, wider.count - 1)
         texts.withUnsafeBytes { texts in
             for code in 1..<count {

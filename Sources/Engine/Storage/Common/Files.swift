@@ -49,7 +49,7 @@ package enum SmallFile {
     }
 
     /// Returns the sorted names in a folder. Empty if the folder is missing.
-    static func names(in folder: String) throws(StorageError) -> [String] {
+    package static func names(in folder: String) throws(StorageError) -> [String] {
         guard let handle = opendir(folder) else {
             if errno == ENOENT { return [] }
             throw failure(folder)
@@ -100,7 +100,9 @@ package enum SmallFile {
             count += got
         }
         guard count <= limit else { throw .damaged(file: path, what: "it is longer than \(limit) bytes") }
-        return Array(bytes[..<count])
+        guard count == limit else { return Array(bytes[..<count]) }
+        bytes.removeLast()
+        return bytes
     }
 
     /// Replaces a file atomically and durably: writes and syncs a new file with mode 0600, renames it, and syncs the
