@@ -274,7 +274,7 @@ struct ColumnFileTests {
         #expect(ColumnUpkeep(of: fixture.store).isUseful, "existing files must follow destructions")
     }
 
-    /// The column that is read shares its values with others, so its codes are wider than the saved ones.
+    /// The column that is read shares its values with others, so its codes differ from the saved ones.
     @Test(arguments: [0, 1, 255, 256, 65_535, 65_536], [ValueCodes.Form.integer, .text, .set])
     func aColumnOfAnyWidthKeepsItsValues(count: Int, form: ValueCodes.Form) {
         func code(_ number: Int, in values: ValueCodes) -> Int {
@@ -283,7 +283,7 @@ struct ColumnFileTests {
         }
         let (column, read) = (CodeColumn(ValueCodes(form)), CodeColumn(ValueCodes(form)))
         for row in 0...count { column.set(row == 0 ? 0 : code(row, in: column.values), at: row) }
-        _ = code(count + 1, in: read.values)
+        for known in stride(from: count + 1, to: 0, by: -3) { _ = code(known, in: read.values) }
         var bytes: [UInt8] = []
         let order = Array((0...count).reversed())
         ColumnEncoding.append(column, order, to: &bytes)

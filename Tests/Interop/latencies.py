@@ -27,6 +27,8 @@ from nodes import NATIONAL, Cluster, Node, free_port, proof
 
 LIMIT_MS = 1000
 CHECKS = 200
+# Time for the centre to save its column cache again.
+SAVE_SECONDS = 90
 PAGES = [
     "records", "findings", "findings?of=discrepancies", "findings?of=missing", "proceedings", "accounts", "senders",
     "personal", "published", "forms", f"forms/1-M/{MONTH}", "due", "collections", "query?kind=CR-1&by1=territory",
@@ -67,11 +69,15 @@ class Latencies(growth.Bench):
 class Browser:
     """Loads the centre's pages as a new officer."""
 
-    def __init__(self, b: Latencies, role: str) -> None:
+    def __init__(self, b: Latencies, role: str, is_restarting: bool = False) -> None:
         self.bench, self.role, login = b, role, b.unique(role)
         self.opener = urllib.request.build_opener(urllib.request.HTTPCookieProcessor())
         self.opener.addheaders = [("Origin", b.centre.url)]
-        form = {"login": login, "next": "/en/help"} | proof(b.cluster.add_officer(b.centre, login, role))
+        officer = b.cluster.add_officer(b.centre, login, role)
+        # A start ends all sessions of a single voter.
+        if is_restarting:
+            restart(b.centre)
+        form = {"login": login, "next": "/en/help"} | proof(officer)
         self.opener.open(f"{b.centre.url}/en/sign-in", urllib.parse.urlencode(form).encode(), 60).close()
 
     def measure(self, path: str, when: str = "") -> None:
@@ -131,13 +137,6 @@ def restart(centre: Node) -> None:
     centre.start()
 
 
-def first_requests(b: Latencies, browser: Browser) -> None:
-    """Measures each page as the first request after a start."""
-    for path in ["", *PAGES]:
-        restart(b.centre)
-        browser.measure(path, ", after a start")
-
-
 def measure(b: Latencies) -> None:
     await_caches(b)
     lines = b.cluster.generate("KZ-75", 1000, seed=1000 + b.serial)
@@ -155,7 +154,10 @@ def measure(b: Latencies) -> None:
     wanted_checks(b)
     status = Path(f"/proc/{b.centre.process.pid}/status").read_text()
     print("peak memory of the centre:", *re.findall(r"VmHWM:\s*(.*)", status), flush=True)
-    first_requests(b, browsers["supervisor"])
+    # The scenarios have destroyed data, which deletes the saved columns.
+    time.sleep(SAVE_SECONDS)
+    for path in ["", *PAGES, f"forms/1-AD/{MONTH}"]:
+        Browser(b, "supervisor", is_restarting=True).measure(path, ", after a start")
 
 
 def report(b: Latencies) -> bool:

@@ -9,7 +9,7 @@ package struct ColumnUpkeep: Sendable {
         var records: Int64 = 200_000
         /// Rows that were changed or scanned, after which the cache is saved again.
         var unsavedRows = 20_000
-        /// Pause after saving, as a multiple of its duration.
+        /// Pause after saving, as a multiple of its duration. It is a tenth as long if the files were deleted.
         var pauseFactor = 50
         var pauseAfterFailure = Duration.seconds(3_600)
     }
@@ -28,6 +28,7 @@ package struct ColumnUpkeep: Sendable {
     private var preload: ColumnPreload?
     private var saving: ColumnSaving?
     private var nextSave = ContinuousClock.now
+    private var nextRenewal = ContinuousClock.now
     /// State of the cache when the files were last checked.
     private var checked: FactColumns.Progress?
     /// `Progress.rows` when the last save began; nil if the files are missing.
@@ -60,7 +61,8 @@ package struct ColumnUpkeep: Sendable {
             if try running.step() { preload = running }
             return true
         }
-        if saving == nil, .now >= nextSave, savedRows.map({ progress.rows - $0 >= limits.unsavedRows }) ?? true {
+        let isDue = savedRows.map { progress.rows - $0 >= limits.unsavedRows && .now >= nextSave }
+        if saving == nil, isDue ?? (.now >= nextRenewal) {
             savedRows = progress.rows
             saving = ColumnSaving(of: store)
         }
@@ -84,9 +86,10 @@ package struct ColumnUpkeep: Sendable {
         do {
             if try running.step() { saving = running }
             nextSave = .now + running.duration * limits.pauseFactor
+            nextRenewal = .now + running.duration * limits.pauseFactor / 10
             return saving != nil
         } catch {
-            nextSave = .now + limits.pauseAfterFailure
+            nextRenewal = .now + limits.pauseAfterFailure
             // The store needs the space more than the cache does.
             try removeFiles()
             throw error

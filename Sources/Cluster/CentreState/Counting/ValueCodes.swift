@@ -77,36 +77,42 @@ final class ValueCodes {
     ///
     /// - Parameter numbers: the integers, or the lengths of the texts in `bytes`.
     func insert(distinct numbers: [Int64], _ bytes: UnsafeRawBufferPointer) -> [Int] {
-        // The first values need no comparison, and each comparison would miss the CPU's cache.
-        let isFirst = count == 1 && form != .set
-        if isFirst { append(numbers, bytes) }
-        widen(for: isFirst ? count : count + numbers.count, hasNewValues: isFirst)
-        if isFirst { return Array(0..<count) }
+        widen(for: count + numbers.count)
         if form == .integer { return [0] + numbers.map { insert($0) } }
-        var end = 0
-        return [0]
-            + numbers.map { length in
-                end += Int(length)
-                return insert(UnsafeRawBufferPointer(rebasing: bytes[end - Int(length)..<end]))
-            }
+        let ends = numbers.reduce(into: [0]) { $0.append($0[$0.count - 1] + Int($1)) }
+        func text(_ place: Int) -> UnsafeRawBufferPointer { .init(rebasing: bytes[ends[place]..<ends[place + 1]]) }
+        if form == .set { return [0] + numbers.indices.map { insert(text($0)) } }
+        return [0] + insert(distinct: numbers.count, text)
     }
 
-    /// Leaves room for further values, which would otherwise double the arrays.
-    private func append(_ numbers: [Int64], _ bytes: UnsafeRawBufferPointer) {
-        count += numbers.count
-        if form == .integer {
-            integers.reserveCapacity(count + count / 8)
-            integers += numbers
-        } else {
-            texts.reserveCapacity(bytes.count + bytes.count / 8)
-            textEnds.reserveCapacity(count + count / 8)
-            texts += bytes
-            var end = 0
-            textEnds += numbers.map {
-                end += Int($0)
-                return end
+    /// Works in short loops, in which the CPU can wait for several cache misses at once.
+    @inline(__always)
+    private func insert(distinct number: Int, _ text: (Int) -> UnsafeRawBufferPointer) -> [Int] {
+        let mask = slots.count - 1
+        let starts = (0..<number).map { Self.hash(text($0)) & mask }
+        var codes = slots.withUnsafeBufferPointer { slots in starts.map { Int(slots[$0]) } }
+        for place in 0..<number where codes[place] != 0 && !isEqual(codes[place], text(place)) {
+            codes[place] = Int(slots[slot(of: text(place))])
+        }
+        let new = codes.indices.filter { codes[$0] == 0 }
+        // Further values would otherwise double the arrays.
+        texts.reserveCapacity(new.reduce(texts.count) { $0 + text($1).count } / 8 * 9)
+        textEnds.reserveCapacity((count + new.count) / 8 * 9)
+        for place in new {
+            texts += text(place)
+            textEnds.append(texts.count)
+        }
+        let first = count
+        slots.withUnsafeMutableBufferPointer { slots in
+            for (offset, place) in new.enumerated() {
+                var slot = starts[place]
+                while slots[slot] != 0 { slot = (slot + 1) & mask }
+                slots[slot] = UInt32(first + offset)
+                codes[place] = first + offset
             }
         }
+        count += new.count
+        return codes
     }
 
     private func occupy(_ slot: Int) -> Int {
@@ -117,9 +123,9 @@ final class ValueCodes {
     }
 
     /// Makes the hash table large enough for this number of codes.
-    private func widen(for codes: Int, hasNewValues: Bool = false) {
-        guard codes * 2 > slots.count || hasNewValues else { return }
-        var wider = [UInt32](repeating: 0, count: max(16, 1 << (Int.bitWidth - (codes * 2 - 1).leadingZeroBitCount)))
+    private func widen(for codes: Int) {
+        guard codes * 2 > slots.count else { return }
+        var wider = [UInt32](repeating: 0, count: 1 << (Int.bitWidth - (codes * 2 - 1).leadingZeroBitCount))
         let (integers, ends, mask) = (integers, textEnds, wider.count - 1)
         texts.withUnsafeBytes { texts in
             for code in 1..<count {
