@@ -39,7 +39,7 @@ package struct ColumnUpkeep: Sendable {
     init(of store: CentreStore, _ limits: Limits) {
         self.store = store
         self.limits = limits
-        // Nobody would delete files from an earlier, larger store after a destruction.
+        // Existing files must be deleted after a destruction, even if the store is small now.
         isActive = SmallFile.exists(ColumnFiles.folder(ofStore: store.file.path))
     }
 
