@@ -1,3 +1,4 @@
+@testable import CentreState
 import Consensus
 import Contract
 import Foundation
@@ -123,9 +124,14 @@ struct BadPeerTests {
 
         struct Wrong: Error {}
 
+        /// Also waits for the end of the running apply, whose rows are readable before the search index has them.
         func until(_ what: String, _ holds: () async throws -> Bool) async throws {
             for _ in 0..<400 {
-                if try await holds() { return }
+                if try await holds() {
+                    // A trial waits for the applier. It fails if the test has closed or damaged the store.
+                    try? (node as? CentreService)?.store.undoing { _ in }
+                    return
+                }
                 try await Task.sleep(for: .milliseconds(25))
             }
             Issue.record("this did not happen in time: \(what)")
