@@ -118,6 +118,13 @@ final class StoryCentre {
         try fixture.send(almaty)
     }
 
+    func correct(_ name: String, to person: StatedPerson) throws {
+        let (card, at) = try #require(sent[name])
+        let after = card.fields.filter { !$0.0.hasPrefix("person.") } + person.fields
+        almaty.correct(card.kind, name, as: name + "-c", at: at, from: card.fields, to: after)
+        try fixture.send(almaty)
+    }
+
     func upgrade() throws {
         _ = try fixture.raise()
         try fixture.finishDeferredWork()

@@ -143,6 +143,10 @@ class Inputs:
             person["person.iin"] = self.dice.choice(self.persons)["person.iin"]
         elif roll < 0.2:
             person = dict.fromkeys(IDENTITY[:3])
+        elif roll < 0.35:
+            person["person.patronymic"] = None
+        elif roll < 0.5:
+            person["person.surname"] = self.dice.choice(self.persons)["person.surname"]
         return {path: value for path, value in person.items() if path in self.fields[kind]}
 
     def card(self, template, name, territory):

@@ -1,4 +1,5 @@
 import Accounts
+import Wire
 
 /// Keeps the persons up to date, with the accounts and the questions that depend on them.
 ///
@@ -69,7 +70,9 @@ struct PersonGrouping: ApplyComponent {
         let moved = try former.keys.filter { subject in
             try apply.records(of: subject, limit: 2, in: set).contains { $0 != anchor }
         }
-        guard !moved.isEmpty else { return }
+        // The card of a subject that leaves a person can have caused events and findings of the other cards.
+        let hasLeft = apply.level >= .seventh && former.contains { $0.key != $0.value }
+        guard !moved.isEmpty || hasLeft else { return }
         let written = statements.sets
         statements.sets = try apply.writtenSets()
         defer { statements.sets = written }

@@ -187,8 +187,13 @@ final class NationalRecordView: NationView {
         guarded(.nobody) {
             guard let subject = try subject(of: record, slot: slot) else { return .nobody }
             let person = try apply.persons().person(of: subject)
-            switch try apply.matters().meaning(of: subject, person: person, in: AccountScope(type: type, key: scope)) {
-            case .nobody: return .nobody
+            let matter = AccountScope(type: type, key: scope)
+            switch try apply.matters().meaning(of: subject, person: person, in: matter) {
+            case .nobody:
+                guard apply.level >= .seventh, apply.law.searchKinds.contains(record.kind) else { return .nobody }
+                let entries = try apply.matters().cancelledSubjects(of: person, in: matter)
+                    .flatMap { try accounts(type: type, of: $0) }.filter { $0.scope == scope }
+                return entries.isEmpty ? .nobody : .entries(entries)
             case .unclear: return .unclear
             case .persons(let persons):
                 return .entries(try persons.flatMap { try accounts(type: type, of: $0) }.filter { $0.scope == scope })

@@ -70,6 +70,27 @@ struct CaseReading {
         return try persons(of: scope).meaning(of: person, type: scope.type) { try facts.of($0) }
     }
 
+    /// Returns the subjects of a scope's cancelled entries that have left a person, because no other card has their
+    /// spelling. Destroyed data belong to nobody.
+    func cancelledSubjects(of person: SubjectNumber, in scope: AccountScope) throws -> [SubjectNumber] {
+        let subjects = try connection.rows(
+            """
+            SELECT subject FROM \(set.name("account")) WHERE type = ? AND scope = ? AND subject > 0 AND state = ?
+            ORDER BY subject LIMIT ?
+            """, scope.type, scope.key, AccountType.cancelledState, Int64(CasePersons.maxPersons)
+        ) { SubjectNumber(UInt64($0.integer(0))) }
+        let left = try subjects.filter {
+            try $0 != person && subjectRows.subject($0) == nil && subjectRows.place(of: $0)?.matter == nil
+        }
+        guard !left.isEmpty else { return [] }
+        let members = try PersonNumbers(connection, in: personSet).members(of: person).compactMap(subjectRows.known)
+        return try left.compactMap(subjectRows.known).filter { Persons.wouldJoin($0, members) }.map(\.number)
+    }
+
+    private var subjectRows: SubjectRows {
+        SubjectRows(connection: connection, set: personSet, blind: reading.store.blind) { _ in [] }
+    }
+
     func events(of scope: AccountScope) throws -> [AccountEvent] {
         try AccountRows(connection).events(of: scope, connection.statement(CentreSQL.selectEvents.text(in: set)))
     }
@@ -145,12 +166,9 @@ struct CaseReading {
             for type in matter.types(of: scope) {
                 subjects.formUnion(try matter.subjects(of: person, in: AccountScope(type: type, key: scope.key)))
             }
-            let rows = SubjectRows(
-                connection: matter.connection, set: matter.personSet, blind: matter.reading.store.blind
-            ) { _ in [] }
             // The days of other cards would make the result depend on cards outside the matter.
             let group = PersonGroup(
-                try subjects.sorted().compactMap(rows.known).map {
+                try subjects.sorted().compactMap(matter.subjectRows.known).map {
                     KnownSubject(number: $0.number, said: $0.said, others: $0.others)
                 })
             known[person] = group

@@ -33,6 +33,11 @@ package enum Persons {
         return alike.completed(drafts.map(\.members)).map { PersonGroup($0) }
     }
 
+    /// True if a subject that only cancelled cards describe would belong to this person if those cards counted.
+    package static func wouldJoin(_ cancelled: KnownSubject, _ members: [KnownSubject]) -> Bool {
+        among(members + [cancelled]).contains { $0.subjects.count > 1 && $0.subjects.contains(cancelled.number) }
+    }
+
     /// Members of a person, with everything that they say.
     struct Draft {
         var members: [KnownSubject]
