@@ -63,7 +63,10 @@ extension CentreSubjects {
             let question = query.flatMap { SoughtPerson($0.party, hash: store.blind.short) }
             let found = try lookup.others(like: person, for: question)
             let choice = found.choice(of: FoundPerson.maxShown)
-            var shown = try possible(choice.shown, like: person, &lookup, connection)
+            let cancelled = CancelledSubjects(store, connection)
+            let joined = try choice.shown.contains { try cancelled.contains($0.number) } ? cancelled.of(person) : []
+            let others = choice.shown.filter { !joined.contains($0.number) }
+            var shown = try possible(others, like: person, &lookup, connection)
             let persons = try store.persons(connection)
             let own = shown.isEmpty ? [] : try subject(person, persons).identities
             for place in shown.indices {

@@ -42,9 +42,11 @@ extension CentreSubjects {
             subject.hasUnknownBirth = query.party.birthDay != nil && !subject.facts.states(.birth)
             return subject
         }
+        // A number must lead to all data of a person. A name shows how well each spelling fits.
         return FoundSubjects(
-            subjects: subjects, isCut: choice.isCut, leftOut: choice.leftOut.count,
-            searchesLeftOut: choice.searchesLeftOut, isPartlyCompared: found.isPartlyCompared,
+            subjects: try sought == nil ? withCancelledCards(subjects, connection) : subjects, isCut: choice.isCut,
+            leftOut: choice.leftOut.count, searchesLeftOut: choice.searchesLeftOut,
+            isPartlyCompared: found.isPartlyCompared,
             mayLackConviction: found.isPartlyCompared || choice.leftOut.contains { $0.urgency >= .conviction })
     }
 

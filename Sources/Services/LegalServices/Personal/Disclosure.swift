@@ -112,7 +112,7 @@ package struct Disclosure {
             throw NodeError(
                 .conflict, "\(found.count) subjects have this IIN, and one can be another person. Nothing was shown.",
                 remedy:
-                    "Resolve the possible matches first: `esep person conflicts`, then `esep person link` or `unlink`.",
+                    "Resolve the possible matches first: `esep personal plan`, then `esep person link` or `unlink`.",
                 field: "iin")
         }
         if chosen == nil { try NamedPerson(numbers: [], bearers: found, lines: []).requireOne() }

@@ -93,7 +93,7 @@ struct PersonalScope {
                 guard !persons.contains(where: { $0.members.contains(subject) }) else { continue }
                 persons.append(try store.subjects.subject(subject, showsBlocked: true))
             }
-            return persons
+            return try store.subjects.withCancelledCards(persons, addsUnlisted: false)
         }
     }
 
@@ -129,11 +129,9 @@ struct PersonalScope {
         }
         if numbers.isEmpty {
             guard let subject else { return nil }
-            found = [
-                try NodeError.translating { () throws(StorageError) in
-                    try store.subjects.subject(SubjectNumber(subject))
-                }
-            ]
+            found = try NodeError.translating { () throws(StorageError) in
+                try store.subjects.withCancelledCards([store.subjects.subject(SubjectNumber(subject))])
+            }
         }
         let members = Set(found.flatMap(\.members)).sorted()
         let lines = try NodeError.translating { () throws(StorageError) in try store.personalData.lines(of: members) }

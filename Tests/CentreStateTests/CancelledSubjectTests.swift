@@ -1,0 +1,90 @@
+import Accounts
+import CentreState
+import Law
+import Records
+import Roles
+import Testing
+
+/// A cancelled card describes its person unlike all other cards, so it has a subject of its own.
+struct CancelledSubjectTests {
+    private static let (iin, otherIIN) = ("850707100017", "850707300018")
+    private static let full = StatedPerson("Бөкенов Досым Серікұлы", birth: "1985-07-07", iin: iin)
+    private static let short = StatedPerson("Бөкенов Досым", birth: "1985-07-07", iin: iin)
+    private static let renamed = StatedPerson("Омаров Досым Серікұлы", birth: "1985-07-07", iin: iin)
+    private static let numberless = StatedPerson("Бөкенов Досым Серікұлы", birth: "1985-07-07")
+    private static let namesake = StatedPerson("Бөкенов Досым Серікұлы", birth: "1985-07-07", iin: otherIIN)
+    private static let brother = StatedPerson("Бөкенов Қайрат", birth: "1990-01-01", iin: iin)
+
+    /// Returns a centre with the cards `K0`, `K1`, … that are kept, and `X0`, `X1`, … that are cancelled.
+    private func centre(
+        _ order: StoryCentre.Order = .asWritten, kept: [StatedPerson], cancelled: [StatedPerson]
+    ) throws -> StoryCentre {
+        let cards = [("K", kept), ("X", cancelled)].flatMap { letter, persons in
+            persons.enumerated().map { StoryCard.search("\(letter)\($0)", $1, in: "75-\(letter)\($0)") }
+        }
+        let centre = try StoryCentre(order, cards)
+        for place in cancelled.indices { try centre.cancel("X\(place)") }
+        return centre
+    }
+
+    /// Returns the cards of each person with the IIN, such as `["K0 X0"]`.
+    private func found(_ centre: StoryCentre, among cards: [String], iin: String = iin) throws -> [String] {
+        try centre.fixture.store.subjects.find(.iin(iin)).map { person in
+            try cards.filter { person.records.map(\.confirmed).contains(try centre.fixture.number(of: $0)) }
+                .joined(separator: " ")
+        }.sorted()
+    }
+
+    private func decide(_ act: (SubjectBonds.Bond) -> SubjectAct, at centre: StoryCentre) throws {
+        let pair = SubjectBonds.Bond(try centre.fixture.subject(of: "K0"), try centre.fixture.subject(of: "X0"))
+        #expect(try centre.fixture.act(act(pair)) == .recorded)
+    }
+
+    @Test(arguments: [full, short, renamed, numberless], [StoryCentre.Order.asWritten, .reversed])
+    func aNumberLeadsToOnePersonWithTheCancelledCard(spelling: StatedPerson, order: StoryCentre.Order) throws {
+        let centre = try centre(order, kept: [Self.full], cancelled: [spelling])
+        #expect(try found(centre, among: ["K0", "X0"]) == ["K0 X0"])
+        let subjects = centre.fixture.store.subjects
+        let person = try #require(try subjects.find(.iin(Self.iin)).first)
+        #expect(person.accounts.map(\.state).sorted() == ["CANCELLED", "WANTED"])
+        #expect(person.identities.map(\.name?.surname) == ["Бөкенов"], "the cancelled name is no alias")
+        #expect(try subjects.perhaps(person.number).isEmpty)
+    }
+
+    @Test(arguments: [[], [full]]) func severalCancelledCardsAreOnePerson(kept: [StatedPerson]) throws {
+        let centre = try centre(kept: kept, cancelled: [Self.short, Self.renamed])
+        let cards = kept.map { _ in "K0" } + ["X0", "X1"]
+        #expect(try found(centre, among: cards) == [cards.joined(separator: " ")])
+    }
+
+    @Test func aNumberThatOnlyACancelledCardStatesGivesNobodyTheOtherCards() throws {
+        let centre = try centre(kept: [Self.numberless], cancelled: [Self.full])
+        #expect(try found(centre, among: ["K0", "X0"]) == ["X0"])
+    }
+
+    @Test func aCancelledCardThatFitsTwoNamesakesJoinsNeither() throws {
+        let centre = try centre(kept: [Self.full, Self.namesake], cancelled: [Self.numberless])
+        #expect(try found(centre, among: ["K0", "K1", "X0"]) == ["K0"])
+        #expect(try found(centre, among: ["K0", "K1", "X0"], iin: Self.otherIIN) == ["K1"])
+    }
+
+    @Test func theCancelledCardOfABrotherJoinsThePersonOnlyAfterADecision() throws {
+        let centre = try centre(kept: [Self.full], cancelled: [Self.brother])
+        #expect(try found(centre, among: ["K0", "X0"]) == ["K0", "X0"])
+        try decide(SubjectAct.link, at: centre)
+        #expect(try found(centre, among: ["K0", "X0"]) == ["K0 X0"])
+    }
+
+    @Test func anOfficialCanKeepACancelledCardApart() throws {
+        let centre = try centre(kept: [Self.full], cancelled: [Self.short])
+        try decide(SubjectAct.unlink, at: centre)
+        #expect(try found(centre, among: ["K0", "X0"]) == ["K0", "X0"])
+    }
+
+    @Test func noNumberLeadsToACancelledCardWhoseDataAreDestroyed() throws {
+        let centre = try centre(kept: [Self.full], cancelled: [Self.short])
+        let fixture = centre.fixture
+        try fixture.destroy(fixture.store.personalData.lines(of: [fixture.subject(of: "X0")]).flatMap(\.parts))
+        #expect(try found(centre, among: ["K0", "X0"]) == ["K0"])
+    }
+}
