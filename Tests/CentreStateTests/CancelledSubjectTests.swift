@@ -68,6 +68,41 @@ struct CancelledSubjectTests {
         #expect(try found(centre, among: ["K0", "K1", "X0"], iin: Self.otherIIN) == ["K1"])
     }
 
+    /// The remark asks only who is meant within one case, so a namesake in another case does not withhold it.
+    @Test(arguments: [full, short, renamed, numberless, namesake, brother], [[], [namesake]])
+    func theRemarkOnANoticeAndTheSearchByNumberAgreeOnACancelledCard(
+        spelling: StatedPerson, others: [StatedPerson]
+    ) throws {
+        let cards = [StoryCard.search("K0", Self.full), .suspect("X0", spelling)]
+        let centre = try StoryCentre(.asWritten, cards + others.map { .search("K1", $0, in: "75-K1") })
+        try centre.cancel("X0")
+        let isJoined = try found(centre, among: ["K0", "X0"]) == ["K0 X0"]
+        let fitsBoth = spelling.iin == nil && !others.isEmpty
+        #expect(try centre.says("3", of: "K0").hasPrefix("WANTED R306 CANCELLED") == (isJoined || fitsBoth))
+        for _ in others { #expect(try centre.says("3", of: "K1") == "WANTED") }
+    }
+
+    @Test(arguments: [(true, true), (false, true), (false, false)])
+    func aDecisionAboutACancelledCardHoldsForTheRemarkAndTheSearchByNumber(isLink: Bool, isFirst: Bool) throws {
+        let suspect = StoryCard.suspect("X0", isLink ? Self.brother : Self.short)
+        let centre = try StoryCentre(.asWritten, [.search("K0", Self.full), suspect])
+        if !isFirst { try centre.cancel("X0") }
+        try decide(isLink ? SubjectAct.link : SubjectAct.unlink, at: centre)
+        if isFirst { try centre.cancel("X0") }
+        #expect(try found(centre, among: ["K0", "X0"]) == (isLink ? ["K0 X0"] : ["K0", "X0"]))
+        #expect(try centre.says("3", of: "K0").hasPrefix("WANTED R306 CANCELLED") == isLink)
+    }
+
+    /// This is a limit of level 7. The link changes no stored person, so voters do not check the notice again.
+    @Test func aLinkAfterTheCancellationGivesTheRemarkOnlyWhenTheNoticeIsCorrected() throws {
+        let centre = try StoryCentre(.asWritten, [.search("K0", Self.full), .suspect("X0", Self.brother)])
+        try centre.cancel("X0")
+        try decide(SubjectAct.link, at: centre)
+        #expect(try centre.says("3", of: "K0") == "WANTED")
+        try centre.correct("K0", "started", to: "2025-03-04")
+        #expect(try centre.says("3", of: "K0").hasPrefix("WANTED R306 CANCELLED"))
+    }
+
     @Test func theCancelledCardOfABrotherJoinsThePersonOnlyAfterADecision() throws {
         let centre = try centre(kept: [Self.full], cancelled: [Self.brother])
         #expect(try found(centre, among: ["K0", "X0"]) == ["K0", "X0"])
