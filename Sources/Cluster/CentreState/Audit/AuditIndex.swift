@@ -5,21 +5,19 @@ import StoreBase
 import Vault
 import Wire
 
-/// Writes the index of the audit log, which exists from level 6 on. Its rows are replicated state, so a change of the
-/// terms needs a new level and a new backfill.
+/// Writes the index of the audit log. Its rows are replicated state, so a change of the terms needs a migration with a
+/// new backfill.
 struct AuditIndex: ApplyComponent {
     let apply: CentreApply
 
-    /// Counter with the address up to which entries are indexed: 0 without an index, `Int64.max` after the backfill.
-    private static let progress = "audit indexed"
-    /// Entries that the backfill indexes with one proposal.
-    private static let stepEntries = 250
+    /// Counter with the address up to which entries are indexed; `Int64.max` after the backfill.
+    static let progress = "audit indexed"
     /// Greatest number of terms for one block. A territory names up to 500 records in one entry.
     private static let maxTerms = 2_000
 
     /// `audit_block` lists the tokens of each encrypted block, so that they can be deleted without its key.
     /// `audit_count.place` is empty for a name that means the same officer in all logs.
-    private static let tables = """
+    static let tables = """
         CREATE TABLE audit_term(
             token INTEGER NOT NULL, stamp INTEGER NOT NULL, at INTEGER NOT NULL,
             PRIMARY KEY(token, stamp, at)) WITHOUT ROWID;
@@ -42,28 +40,6 @@ struct AuditIndex: ApplyComponent {
     static func isComplete(_ connection: Connection) throws -> Bool {
         var counters = CentreCounters(connection: connection)
         return try counters.value(progress) == .max
-    }
-
-    func begin() throws {
-        try connection.execute(Self.tables)
-        try backfill()
-    }
-
-    /// Indexes the next stored entries, and schedules the rest.
-    func backfill() throws {
-        let lines: [Line] = try connection.rows(
-            "SELECT at, stamp, officer, action FROM journal WHERE at > ? ORDER BY at LIMIT ?",
-            try apply.counters.value(Self.progress), Self.stepEntries
-        ) { Line(at: LogAddress(packed: $0.integer(0)), stamp: $0.integer(1), officer: $0.text(2), action: $0.text(3)) }
-        for line in lines {
-            // A corrupt old entry must not stop the centre. The query that examines it reports the corruption.
-            try index(line, try apply.reading.bytes(line.at).flatMap { try? EntryCodec.decode($0) }?.body)
-        }
-        guard let last = lines.last, lines.count == Self.stepEntries else {
-            return apply.counters.set(Self.progress, .max)
-        }
-        apply.counters.set(Self.progress, last.at.packed)
-        try apply.deferredTasks.put(off: .audit, on: 0)
     }
 
     /// Indexes a new entry, unless the backfill has yet to reach its address.
@@ -89,7 +65,7 @@ struct AuditIndex: ApplyComponent {
     private func covers(_ at: LogAddress) throws -> Bool { try at.packed <= apply.counters.value(Self.progress) }
 
     /// - Parameter body: nil if the entry cannot be decoded.
-    private func index(_ line: Line, _ body: Entry.Body?) throws {
+    func index(_ line: Line, _ body: Entry.Body?) throws {
         let name = AuditedOfficer(line.officer)
         let place = apply.authors[line.at.author]?.territory ?? ""
         var terms: [AuditTerm] = [.officer(name.officer), .action(line.action), .territory(place)]

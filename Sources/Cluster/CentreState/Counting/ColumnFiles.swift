@@ -21,20 +21,19 @@ struct ColumnFiles {
     private let folder: String
     private let key: ShortHash
     /// Text that differs whenever all files are outdated. A destruction changes it, because the files link records to
-    /// their former persons.
+    /// their former persons. So does a migration.
     private let layout: String
     private let connection: Connection
 
     static func folder(ofStore path: String) -> String { path + ".columns" }
 
-    /// Returns nil below level 7, because release 6 would not delete the files after a destruction.
+    /// Returns nil for a store that is not migrated, because its tables follow the rules of another release.
     init?(of store: CentreStore, _ connection: Connection) throws {
-        let level = try CentreStore.level(connection, highest: store.levelInForce.highest)
-        guard level >= .seventh else { return nil }
+        guard store.isMigrated else { return nil }
         let destroyed = try connection.row("SELECT count(*) FROM closed") { $0.integer(0) } ?? 0
         folder = Self.folder(ofStore: store.file.path)
         key = ShortHash(store.blind.token("column files", ""))
-        layout = "format \(Self.format), level \(level.number), destroyed \(destroyed)\n"
+        layout = "format \(Self.format), release \(Level.newest.number), destroyed \(destroyed)\n"
         self.connection = connection
     }
 

@@ -46,7 +46,7 @@ package struct CountPosition: Hashable, Sendable {
     /// Questions to officials whether two persons are one.
     package var openQuestions = 0
     package var closedLoads: [ClosedLoad] = []
-    /// True while a legacy register from below level 6 is open. No decision states which periods it covers.
+    /// True while a legacy register is open without a decision that states which periods it covers.
     package var hasUnconfirmedRegisters = false
 }
 

@@ -22,7 +22,7 @@ final class FactColumns {
     private(set) var progress = Progress()
     /// Bytes that columns may keep between two counts.
     let budget: Int
-    /// Columns by the name of their table. Below level 5, two kinds can share a table.
+    /// Columns by the name of their table.
     private(set) var tables: [String: TableColumns] = [:]
     private(set) var persons: PersonCodes?
     /// Codes of all columns that are keys of joins.

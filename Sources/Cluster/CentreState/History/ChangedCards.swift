@@ -175,7 +175,7 @@ struct ChangedCards {
         of table: FactTable, _ from: String, _ anchor: Int64, _ person: (String) -> String
     ) throws -> (territory: String, facts: [String], persons: [Int64?])? {
         let persons = table.slots.map { person("own.subject_\($0)") }
-        // Lateness and the pairs of articles follow from other facts, and level 7 changes them without a correction.
+        // Lateness and the pairs of articles follow from other facts, and a derivation can change them alone.
         let derived = ["is_late"] + table.columns.filter { $0.name.hasSuffix("_code_part") }.map(\.quotedName)
         let facts = table.valueColumns.filter { !$0.hasPrefix("subject_") && !derived.contains($0) }.map {
             "quote(\($0))"

@@ -6,44 +6,41 @@ import Storage
 import StoreBase
 import Wire
 
-/// Stores the last proposal that changed a record's row in the feed, from level 6 on. `FeedHistory` reads the result.
+/// Stores the last proposal that changed a record's row in the feed. `FeedHistory` reads the result.
 ///
 /// A new card writes nothing here, because the frontiers of `PastRows` show when it arrived. Rows name proposals, never
 /// transactions, so they are equal on all voters.
 struct FeedChanges: ApplyComponent {
     let apply: CentreApply
 
-    /// `record` is an anchor, or the negated number of a page that has changed as a whole. The table is no step of the
-    /// schema, because the previous release must open the store until the raise.
+    /// `record` is an anchor, or the negated number of a page that has changed as a whole.
     private static let table = """
         CREATE TABLE IF NOT EXISTS feed_change(record INTEGER PRIMARY KEY, idx INTEGER NOT NULL);
         CREATE INDEX IF NOT EXISTS feed_change_of_index ON feed_change(idx);
         """
 
-    /// Name of the counter with the oldest position whose later changes are all stored; 0 below level 6.
+    /// Name of the counter with the oldest position whose later changes are all stored.
     static let oldest = "oldest feed position"
 
     private var index: Int64 { Int64(apply.index.number) }
-    private var isKept: Bool { get throws { try apply.counters.value(Self.oldest) > 0 } }
 
     /// Invalidates all earlier positions, because any row can have changed.
     func restart() throws {
-        guard apply.level >= .sixth else { return }
-        if try !isKept { try connection.execute(Self.table) }
+        try connection.execute(Self.table)
         apply.counters.set(Self.oldest, index)
     }
 
     /// Notes that the facts or the visibility of a record can have changed.
     func note(_ anchor: Int64) throws {
         let address = LogAddress(packed: anchor)
-        guard address.index <= apply.authors[address.author]?.last ?? 0, try isKept else { return }
+        guard address.index <= apply.authors[address.author]?.last ?? 0 else { return }
         try connection.statement("INSERT OR REPLACE INTO feed_change(record, idx) VALUES(?, ?)").run(anchor, index)
     }
 
     /// Notes the records of a subject that has moved to another person.
     func noteRecords(of subject: SubjectNumber) throws {
         // The records of a new subject get new facts in this proposal.
-        guard subject <= apply.lastEarlierSubject, try isKept else { return }
+        guard subject <= apply.lastEarlierSubject else { return }
         // Equal indexes would link destroyed cards to the remaining cards of their person.
         let key = apply.factNotes.isDestroying ? "-(record >> \(CentreFacts.pageBits))" : "record"
         try connection.statement(
@@ -60,7 +57,7 @@ struct FeedChanges: ApplyComponent {
 
     /// Notes all records with this id if a restriction names it. `RestrictedCards` hides such records together.
     func noteRestricted(_ common: RecordID) throws {
-        guard try isKept, !law.nation.personal.matters(of: common).isEmpty else { return }
+        guard !law.nation.personal.matters(of: common).isEmpty else { return }
         for id in apply.preparer.names.ids(of: common) {
             // A rebuilt index lacks joined records, and voters must store the same rows.
             guard let anchor = try apply.known(id)?.opening.packed,

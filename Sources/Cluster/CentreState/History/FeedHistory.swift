@@ -61,7 +61,7 @@ package struct FeedHistory {
     /// Position of the stamp, and the leader's time there in Unix milliseconds.
     package var position: (index: UInt64, milliseconds: UInt64) { (UInt64(present.index), present.milliseconds) }
 
-    /// Returns nil if the store keeps no changes yet.
+    /// Returns nil if the running transaction has just restarted the history.
     ///
     /// - Parameter layout: text that differs whenever equal cards give other rows in the database.
     package init?(_ store: CentreStore, key: ShortHash, layout: String) throws(StorageError) {
@@ -136,7 +136,7 @@ package struct FeedHistory {
         return point
     }
 
-    /// Returns the stamp of the connection's snapshot; nil if the store keeps no changes yet.
+    /// Returns the stamp of the connection's snapshot.
     static func stamp(_ key: ShortHash, _ layout: String, _ connection: Connection) throws -> String? {
         try point(at: Int64(CentreStore.applied(connection).number), key, layout, connection)?.stamp
     }
@@ -145,8 +145,7 @@ package struct FeedHistory {
         at index: Int64, _ key: ShortHash, _ layout: String, _ connection: Connection
     ) throws -> Point? {
         var counters = CentreCounters(connection: connection)
-        let oldest = try counters.value(FeedChanges.oldest)
-        guard oldest > 0, index >= oldest else { return nil }
+        guard try index >= counters.value(FeedChanges.oldest) else { return nil }
         var point = Point(index: index)
         var history = "stamp \(layout) \(index) \(try CentreStore.generation(connection))"
         let rows = try connection.statement(

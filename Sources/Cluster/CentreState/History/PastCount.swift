@@ -48,8 +48,6 @@ package struct PastCount: Sendable {
     }
 
     package enum Refusal: Error, Hashable, Sendable {
-        /// The group works below level 5.
-        case noHistory
         case tooOld(oldest: UInt64)
         case future(newest: UInt64)
     }
@@ -104,7 +102,6 @@ extension CentreStore {
     private static func refusal(of position: UInt64, _ connection: Connection) throws -> PastCount.Refusal? {
         var counters = CentreCounters(connection: connection)
         let (oldest, newest) = (UInt64(try counters.value(PastRows.oldest)), try applied(connection).number)
-        if oldest == 0 { return .noHistory }
         return position < oldest ? .tooOld(oldest: oldest) : position > newest ? .future(newest: newest) : nil
     }
 

@@ -3,7 +3,7 @@ import Consensus
 import Records
 import Storage
 
-/// Keeps what a proposal replaces, so that figures can be counted at an earlier position (`PastFacts`, level 5).
+/// Keeps what a proposal replaces, so that figures can be counted at an earlier position (`PastFacts`).
 ///
 /// A new card writes nothing here: its address and the frontier of its author tell when it arrived. Every row names
 /// the index of a proposal, never that of a transaction, so all voters store equal rows.
@@ -13,9 +13,7 @@ struct PastRows: ApplyComponent {
     /// `past_position`: frontier of an author, and the leader's clock, after a proposal. `past_person`: person of a
     /// subject before the proposal `until`. `past_handed`: proposal with the first document or zero report of a row
     /// in `handed`.
-    ///
-    /// The tables are no step of the schema. A node of release 4 must open a copy of the store until the raise.
-    private static let tables = """
+    static let tables = """
         CREATE TABLE past_position(
             author INTEGER NOT NULL, idx INTEGER NOT NULL, last INTEGER NOT NULL, leader INTEGER NOT NULL,
             PRIMARY KEY(author, idx)) WITHOUT ROWID;
@@ -28,22 +26,14 @@ struct PastRows: ApplyComponent {
             since INTEGER NOT NULL, PRIMARY KEY(month, sender, kind, is_zero)) WITHOUT ROWID;
         """
 
-    /// Name of the counter with the oldest position that can be counted; 0 below level 5.
+    /// Name of the counter with the oldest position that can be counted.
     static let oldest = "oldest position"
 
     private var index: Int64 { Int64(apply.index.number) }
 
-    var isKept: Bool { get throws { try apply.counters.value(Self.oldest) > 0 } }
-
-    /// Begins the history with the present proposal.
-    func begin() throws {
-        try connection.execute(Self.tables)
-        apply.counters.set(Self.oldest, index)
-    }
-
     /// Refuses all earlier positions, because a derivation has replaced rows without keeping them.
     func restart() throws {
-        if try isKept { apply.counters.set(Self.oldest, index) }
+        apply.counters.set(Self.oldest, index)
     }
 
     /// Stores the frontier and the time after a proposal.
@@ -53,7 +43,6 @@ struct PastRows: ApplyComponent {
     ///   - hasNewAuthors: true if the proposal has seated a node.
     func notePosition(of author: AuthorNumber, hasNewAuthors: Bool, milliseconds: UInt64) throws {
         let oldest = try apply.counters.value(Self.oldest)
-        guard oldest > 0 else { return }
         let insert = try statements[.insertPosition]
         for number in hasNewAuthors || oldest == index ? Array(apply.authors.keys) : [author] {
             let last = Int64(apply.authors[number]?.last ?? 0)
@@ -79,7 +68,7 @@ struct PastRows: ApplyComponent {
     func keep(_ person: SubjectNumber, of subject: SubjectNumber) throws {
         // A subject of this proposal had no person. If it stands for a destroyed one, earlier facts name it, too, and
         // need its present person.
-        guard subject <= apply.lastEarlierSubject, try isKept else { return }
+        guard subject <= apply.lastEarlierSubject else { return }
         try connection.statement("INSERT OR IGNORE INTO past_person(subject, until, person) VALUES(?, ?, ?)")
             .run(Int64(subject.number), index, Int64(person.number))
     }
@@ -92,7 +81,6 @@ struct PastRows: ApplyComponent {
     func forgetPersons(
         of record: CentreReading.Record, former: Set<SubjectNumber>, present: [UInt16: SubjectNumber]
     ) throws {
-        guard try isKept else { return }
         var forgotten = Set(former.map { Int64($0.number) })
         if let table = law.tables[record.kind], try table.hasPast(connection) {
             // The earlier facts of a record that was joined to this one are under the address of its first entry.

@@ -2,7 +2,7 @@ import Law
 import Records
 import Storage
 
-/// The rules about cards that contradict the record to which they refer. There are none below level 7.
+/// The rules about cards that contradict the record to which they refer.
 ///
 /// The open findings of these rules are an input of the registers: they suspend the effect of their cards.
 struct ContradictionRules: Sendable {

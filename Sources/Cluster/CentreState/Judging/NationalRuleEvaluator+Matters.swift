@@ -57,7 +57,6 @@ extension NationalRuleEvaluator {
 
     /// Notes the tests that a card explained until it was corrected or cancelled. No finding waits for such a card.
     func noteTestsExplainedBefore(by previous: DescribedRecord) throws {
-        guard law.catalogue.level >= 5 else { return }
         let edition = previous.judgingEdition
         for test in edition.nationPlan(of: previous.kind.code).presenceExplained {
             for sharing in test.explanations where sharing.kind == previous.kind.code {
@@ -90,9 +89,8 @@ extension NationalRuleEvaluator {
         if let failure = view.failure { throw failure }
     }
 
-    /// Withdraws the findings of tests that a new level or edition has dropped. Nothing else would judge them again.
+    /// Withdraws the findings of tests that a new release or edition has dropped. Nothing else would judge them again.
     func withdrawFindingsWithoutTest(of came: PendingRuleChecks.Came, anchor: Int64) throws {
-        guard law.catalogue.level >= 5 else { return }
         let plan = came.edition.nationPlan(of: came.record.kind)
         for open in try openFindings(of: anchor) where law.testedCodes.contains(open.finding.code) {
             let (code, path) = (open.finding.code, open.finding.path)

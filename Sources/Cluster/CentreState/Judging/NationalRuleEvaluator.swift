@@ -150,7 +150,7 @@ struct NationalRuleEvaluator: ApplyComponent {
 
     /// Returns the rules that intake skipped, because the year's rate was not enacted yet.
     func brokenByLaterRates(_ record: DescribedRecord) -> [Law.Finding] {
-        guard apply.level >= .seventh, record.isCounted, record.isOpened, !record.isCancelled else { return [] }
+        guard record.isCounted, record.isOpened, !record.isCancelled else { return [] }
         return record.edition.problems(
             ofMerged: record.written, kind: record.kind, received: record.accounted, withRatesOf: law.catalogue.editions
         ).map { Law.Finding(code: $0.code, severity: $0.severity, path: $0.path) }

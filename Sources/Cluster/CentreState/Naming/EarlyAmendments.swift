@@ -15,7 +15,7 @@ struct EarlyAmendments: ApplyComponent {
     /// record id were destroyed before a recovery: these must be closed at once.
     func place(_ document: PreparedDocument, of author: CentreAuthor) throws -> RecordAssignment.Place? {
         let named = document.entry.record
-        guard apply.level >= .fifth, !document.entry.act.opens, author.number != .centre,
+        guard !document.entry.act.opens, author.number != .centre,
             document.replacedEntries.contains(where: { apply.authors[$0.author]?.territory == author.territory })
         else { return nil }
         let isDestroyed = law.nation.personal.closures(of: named).contains { $0.state == .destroyed }
@@ -37,7 +37,7 @@ struct EarlyAmendments: ApplyComponent {
     /// Moves waiting amendments into the record that their territory has turned out to mean by an id.
     func release(for named: RecordID, in territory: String, into anchor: Int64) throws {
         guard let early = try waiting(for: named, in: territory) else { return }
-        if law.nation.detectsAllConflicts, let first = try apply.reading.record(early.opening.packed)?.documents.first,
+        if let first = try apply.reading.record(early.opening.packed)?.documents.first,
             !first.entry.writes.seenEntries.isEmpty
         {
             // The territory can have another card with this id.

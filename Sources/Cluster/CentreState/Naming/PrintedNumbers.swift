@@ -39,8 +39,7 @@ package struct NumberedCard: Sendable {
     /// field cannot name a card of this kind, it means the one that this card names. So the number of an unpaid fine
     /// leads to the decision, and that of a letter to the inspection.
     ///
-    /// - Parameter followsNumbers: false to stop at this card if it names the other one by number. Voters below level 5
-    ///   always stop there.
+    /// - Parameter followsNumbers: false to stop at this card if it names the other one by number.
     package func name(
         for field: Field, in catalogue: Catalogue, followsNumbers: Bool = true
     ) -> (sender: String, document: String, author: AuthorNumber) {
@@ -52,7 +51,7 @@ package struct NumberedCard: Sendable {
             guard case .reference(let kinds) = next.type, !kinds.isEmpty, kinds.allSatisfy({ wanted.contains($0) }),
                 case .text(let name)? = entry.writes.first(where: { $0.field == next.number })?.value
             else { continue }
-            if followsNumbers, catalogue.level >= 5, let card = numbered[name] {
+            if followsNumbers, let card = numbered[name] {
                 return card.name(for: field, in: catalogue)
             }
             guard !PrintedNumbers.isNumber(name), let slash = name.lastIndex(of: "/") else { continue }
@@ -146,7 +145,7 @@ extension RecordAssignment {
             for number in [provisional.text, ConfirmedNumber(confirmed).text] {
                 for naming in try apply.values(of: store.blind.token(domain, number)) {
                     try deriveAgain(Int64(naming), before)
-                    if law.catalogue.level >= 5 { try followNumbers(through: Int64(naming), in: domains) }
+                    try followNumbers(through: Int64(naming), in: domains)
                 }
             }
         }

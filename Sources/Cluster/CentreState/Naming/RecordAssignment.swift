@@ -7,8 +7,8 @@ import Wire
 
 /// Decides to which record an entry belongs (design, "Formats").
 ///
-/// Senders choose document ids, so any clerk can write the id of another territory's card. From the fourth level on,
-/// such an id alone leads to no record that the territory does not hold.
+/// Senders choose document ids, so any clerk can write the id of another territory's card. Such an id alone
+/// therefore leads to no record that the territory does not hold.
 struct RecordAssignment: ApplyComponent {
     let apply: CentreApply
 
@@ -33,13 +33,12 @@ struct RecordAssignment: ApplyComponent {
     }
 
     var names: RecordNames { apply.preparer.names }
-    private var separatesAll: Bool { law.nation.detectsAllConflicts }
 
     // MARK: Entries
 
     /// Returns the record of an entry. An entry that a territory may not add to the record of this id gets another one.
     func place(_ document: PreparedDocument, at: LogAddress, of author: CentreAuthor) throws -> Place {
-        if !document.entry.act.opens, separatesAll, let place = try referencedPlace(of: document, by: author) {
+        if !document.entry.act.opens, let place = try referencedPlace(of: document, by: author) {
             return place
         }
         let named = document.entry.record
@@ -49,7 +48,7 @@ struct RecordAssignment: ApplyComponent {
         }
         let anchor = known.opening.packed
         guard id == named, try !isHeld(anchor, by: author.territory) else {
-            guard document.entry.act.opens, separatesAll else { return Place(id: id, known: known) }
+            guard document.entry.act.opens else { return Place(id: id, known: known) }
             return try place(document, at: at, in: author.territory, beside: id, known)
         }
         guard document.entry.act.opens else {
@@ -83,12 +82,12 @@ struct RecordAssignment: ApplyComponent {
         -> RecordID
     {
         let id = names.id(document.identity, in: author.territory, at: at)
-        guard id == document.identity || separatesAll, let known = try apply.known(id),
+        guard let known = try apply.known(id),
             known.opening.packed != anchor
         else { return id }
         // The document comes from a record that has just ended.
-        if apply.level >= .fifth, try apply.standing(known.opening.packed) == nil { return id }
-        let isUsed = try separatesAll && (id != document.identity || isHeld(known.opening.packed, by: author.territory))
+        if try apply.standing(known.opening.packed) == nil { return id }
+        let isUsed = try id != document.identity || isHeld(known.opening.packed, by: author.territory)
         let scope = isUsed ? SharedIDs.scope(of: at) : author.territory
         try share(document.identity, in: scope, openedBy: scope)
         return names.id(document.identity, in: scope)
@@ -139,8 +138,7 @@ struct RecordAssignment: ApplyComponent {
     }
 
     /// Returns true if an opening may join a record: the record has no opening yet, or the content is equal. If the
-    /// territory holds the record or the sender has signed both cards, the spelling may differ. Below level 6, signed
-    /// cards join whatever their content.
+    /// territory holds the record or the sender has signed both cards, the spelling may differ.
     func isSame(_ document: PreparedDocument, as known: KnownDocument, isHeld: Bool = false) throws -> Bool {
         if known.content == document.content { return true }
         let reading = CentreReading(store: store, connection: connection)
@@ -151,8 +149,7 @@ struct RecordAssignment: ApplyComponent {
             return try DestroyedContentTokens(apply: apply).isSame(document.content, record.anchor)
         }
         guard isHeld || document.opened.isSigned && openings.contains(where: \.opened.isSigned) else { return false }
-        return !separatesAll
-            || openings.contains { $0.isSameCard(as: document.entry, document.opened, in: law.catalogue) }
+        return openings.contains { $0.isSameCard(as: document.entry, document.opened, in: law.catalogue) }
     }
 
     // MARK: Holders
@@ -166,7 +163,7 @@ struct RecordAssignment: ApplyComponent {
         guard let common = try sharedID(of: anchor), let other = try namesake(of: anchor, in: territory)
         else { return true }
         if separateOpener(of: anchor, named: common) != nil, try isHeld(anchor, by: territory) { return true }
-        guard separatesAll, let predecessor else { return false }
+        guard let predecessor else { return false }
         return try isHeld(other, by: predecessor)
     }
 
@@ -181,7 +178,7 @@ struct RecordAssignment: ApplyComponent {
     /// Makes the id of a record mean this record for a territory that has received it. A second record with the id
     /// must not redirect the territory's references.
     func received(_ anchor: Int64, in territory: String) throws {
-        if separatesAll, try namesake(of: anchor, in: territory) != nil { return }
+        if try namesake(of: anchor, in: territory) != nil { return }
         guard let common = try sharedID(of: anchor),
             let opener = separateOpener(of: anchor, named: common)
                 ?? apply.authors[LogAddress(packed: anchor).author]?.territory,

@@ -149,7 +149,7 @@ struct RecordJoining: ApplyComponent {
     private func moveNumbers(of record: CentreReading.Record, to kept: Int64) throws {
         let confirmed = try connection.statement("UPDATE confirmed SET record = ?3 WHERE number = ?1 AND record = ?2")
         for document in record.documents { try confirmed.run(document.confirmed.packed, record.anchor, kept) }
-        if apply.level >= .fifth, try !record.documents.contains(where: wasMoved) {
+        if try !record.documents.contains(where: wasMoved) {
             let own = try connection.statement(
                 "UPDATE provisional SET record = ? WHERE author = ? AND kind = ? AND year = ? AND serial = ?")
             for document in record.documents {

@@ -122,7 +122,7 @@ package struct CentreOutbox {
         return Set(try store.personalData.lines(of: parts).flatMap(\.subjects)).sorted()
     }
 
-    /// Returns the day on which the outbox began: that of level 4. The messages of earlier days left on paper.
+    /// Returns the day on which the outbox began. The messages of earlier days left on paper.
     package func firstDay() throws(StorageError) -> Day {
         try store.file.read { connection in
             var counters = CentreCounters(connection: connection)

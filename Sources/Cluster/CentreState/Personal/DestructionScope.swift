@@ -6,13 +6,12 @@ import Wire
 
 /// Decides whether a destruction order covers a record that the order does not list.
 ///
-/// From level 5 on, an order covers the records first registered before it, whenever they arrive. A later record
+/// An order covers the records first registered before it, whenever they arrive. A later record
 /// concerns a new event, so restricting it would hide data that the order never considered.
 struct DestructionScope: ApplyComponent {
     let apply: CentreApply
 
     func includes(_ anchor: Int64, in matter: PersonalRegister.Matter) throws -> Bool {
-        guard law.nation.level >= .fifth else { return true }
         let reading = CentreReading(store: store, connection: connection)
         guard let stored = try reading.record(anchor), let record = try reading.describe(stored, apply.preparer)
         else { return true }

@@ -8,7 +8,7 @@ import Synchronization
 import Vault
 import Wire
 
-/// Deletes the fingerprints of persons whose data was destroyed: the keyed hashes of their cards' values (level 5).
+/// Deletes the fingerprints of persons whose data was destroyed: the keyed hashes of their cards' values.
 ///
 /// Fingerprints identify cards that were registered before the order but arrive after it. A node acknowledges a
 /// destruction in its own log, so no such card remains once every active seat has acknowledged. Until then, the
@@ -29,7 +29,6 @@ struct FingerprintErasure: ApplyComponent {
     ///
     /// - Parameter former: subjects that the records described before the act.
     func note(_ matter: UInt32, former: Set<SubjectNumber> = []) throws {
-        guard apply.raised >= .fifth else { return }
         let path = former.sorted().map { String($0.number) }.joined(separator: " ")
         try DueRows(statements: statements).insert(
             PendingRuleChecks.Key(anchor: Int64(matter), code: DeferredWork.fingerprints.rawValue, path: path),
@@ -135,17 +134,6 @@ struct FingerprintErasure: ApplyComponent {
         try connection.statement("DELETE FROM answer WHERE first = ?1 OR second = ?1").run(number)
     }
 
-    /// Deletes the terms that destructions below level 4 have kept of persons. No later level reads them.
-    private func deleteTermsOfLevelThree() throws {
-        apply.indexing.deleted += try connection.rows(
-            "DELETE FROM kept_term WHERE value < ? RETURNING high, low, value", Int64(CentreSchema.subjectsEnd)
-        ) { row in
-            NodeIndex.Term(
-                token: Token(high: UInt64(bitPattern: row.integer(0)), low: UInt64(bitPattern: row.integer(1))),
-                value: UInt64(row.integer(2)))
-        }
-    }
-
     // MARK: Persons
 
     /// Returns the subjects of each stored person that the fingerprints can hold together, also of living ones.
@@ -206,8 +194,7 @@ extension CentreErasures {
     package func nodesAwaited(forFingerprintsOf matter: UInt32) throws(StorageError) -> [String]? {
         try store.file.read { connection in
             let isKept =
-                try store.levelInForce.current < .fifth
-                || connection.holds(
+                try connection.holds(
                     "SELECT 1 FROM due WHERE \(FingerprintErasure.isKept) AND record = ?", Int64(matter))
             guard isKept else { return nil }
             let seats = try CentreSeats(connection: connection).all()

@@ -74,7 +74,7 @@ struct PersonalDataErasure: ApplyComponent {
         // Persons of an earlier destruction keep their numbers. Otherwise more persons would be counted.
         try rename(after.closedSlots.subtracting(before.closedSlots), of: anchor, matter: erasure.matter, &renamed)
         // An equal element that the act does not name now counts on its own, and the persons behind it move.
-        if apply.raised >= .fifth, after.kind.firstSlotOfList != nil, !former.isEmpty,
+        if after.kind.firstSlotOfList != nil, !former.isEmpty,
             after.parties.count > before.parties.count
         {
             let cause = PersonLinker.Cause(anchor: anchor, at: LogAddress(packed: anchor), place: nil)
@@ -113,9 +113,7 @@ struct PersonalDataErasure: ApplyComponent {
     private func insert(_ parts: [DestroyedRecordParts.Part], of anchor: Int64) throws {
         let insert = try connection.statement(
             "INSERT OR IGNORE INTO closed(record, slot, scope, field, place) VALUES(?, ?, ?, ?, ?)")
-        for var part in parts {
-            // Release 4 does not note which elements are equal.
-            if apply.raised < .fifth { part.element?.statements.removeAll { $0.field == 0 } }
+        for part in parts {
             try insert.run(
                 anchor, Int64(part.slot), part.storedScope, part.element.map { Int64($0.field) },
                 part.element.map { Int64($0.place) })
@@ -158,8 +156,8 @@ struct PersonalDataErasure: ApplyComponent {
         var persons: [SubjectNumber: SubjectNumber] = [:]
         /// Subjects that the records described before they were corrected.
         var earlier: Set<SubjectNumber> = []
-        /// Numbers that a release below 4 gave the persons, as long as its tables exist. The journal names them.
-        var beforeLevelFour: Set<SubjectNumber> = []
+        /// Numbers of the persons in the tables that a running `PersonDerivation` replaces. The journal names them.
+        var replaced: Set<SubjectNumber> = []
     }
 
     /// Gives the closed persons of a record new subject numbers, and deletes what leads from the former ones here.
@@ -170,7 +168,7 @@ struct PersonalDataErasure: ApplyComponent {
         renamed.earlier.formUnion(try forgetFormer(slots, of: anchor))
         try apply.personLinker.close(slots, of: anchor, matter: matter, &renamed.persons)
         guard law.persons == .deriving else { return }
-        renamed.beforeLevelFour.formUnion(try apply.slots(of: anchor).filter { slots.contains($0.key) }.values)
+        renamed.replaced.formUnion(try apply.slots(of: anchor).filter { slots.contains($0.key) }.values)
     }
 
     /// Deletes what leads to closed persons from the subjects that the record described before it was corrected.
@@ -207,21 +205,21 @@ struct PersonalDataErasure: ApplyComponent {
     }
 
     /// Orders the deletion of the search terms with which officers have found these subjects. Basis and purpose stay,
-    /// except in entries from below level 3, which have one block for all.
+    /// except in stored entries that have one block for all.
     private func noteKeys(ofLooksAt renamed: Renamed, _ erasure: Erasure) throws {
         // An earlier subject with other records can be another person.
         let earlier = try renamed.earlier.union(formerNumbers(of: renamed.persons.keys))
             .filter { try apply.records(of: $0, limit: 1).isEmpty }
         let select = try connection.statement("SELECT at FROM journal_subject WHERE subject = ?")
         var looks: Set<Int64> = []
-        for subject in earlier.union(renamed.beforeLevelFour).union(renamed.persons.keys) {
+        for subject in earlier.union(renamed.replaced).union(renamed.persons.keys) {
             select.bind(Int64(subject.number))
             while try select.next() { looks.insert(select.integer(0)) }
         }
         try noteKeys(ofLooks: looks.sorted().map(LogAddress.init(packed:)), erasure)
     }
 
-    /// Returns the numbers that only cards of these subjects had before level 4.
+    /// Returns the numbers that only cards of these subjects had before a `PersonDerivation`.
     private func formerNumbers(of subjects: some Sequence<SubjectNumber>) throws -> Set<SubjectNumber> {
         let select = try connection.statement(
             """

@@ -34,8 +34,8 @@ extension CentrePersonalData {
         return try numbers(of: corrected)
     }
 
-    /// Returns true if two subjects are other persons. From level 4 on, a corrected card says something else, often
-    /// about the same person.
+    /// Returns true if two subjects are other persons. A corrected card says something else, often about the same
+    /// person.
     private func isOther(_ former: SubjectNumber, than present: SubjectNumber) throws(StorageError) -> Bool {
         try store.file.read { connection in
             let persons = try store.persons(connection)

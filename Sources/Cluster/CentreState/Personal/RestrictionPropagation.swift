@@ -5,7 +5,7 @@ package import Storage
 import StoreBase
 import Wire
 
-/// Propagates a restriction or a destruction to other cards about the same person (level 4).
+/// Propagates a restriction or a destruction to other cards about the same person.
 ///
 /// An arriving card is *late* if its person is restricted, or if it is within the `DestructionScope` of an order about
 /// its person. Voters record it in `late_card`. The leader then commits a restriction (`LateCardRestriction`), so that
@@ -44,7 +44,7 @@ struct RestrictionPropagation: ApplyComponent {
         return found
     }
 
-    private func block(_ anchor: Int64, _ parts: [PersonalAct.Part], _ matter: UInt32) throws {
+    func block(_ anchor: Int64, _ parts: [PersonalAct.Part], _ matter: UInt32) throws {
         let reading = CentreReading(store: store, connection: connection)
         guard let stored = try reading.record(anchor), let record = try reading.describe(stored, apply.preparer)
         else { return }
@@ -75,94 +75,14 @@ struct RestrictionPropagation: ApplyComponent {
         return Set(hidden.values).sorted()
     }
 
-    // MARK: Acts before level 4
-
-    /// Matters that one step reads.
-    private static let matterLimit = 10
-    /// Stands in `restricted_person` for persons whom no new card can show.
-    fileprivate static let unknownPerson: Int64 = 0
-
-    /// Notes whose data the next matters have closed before the persons of level 4 were known. Nothing tells any more
-    /// who was destroyed, so only the matter is noted.
-    func noteFormerActs(after last: Int64) throws {
-        let register = law.nation.personal
-        let end = min(last + Int64(Self.matterLimit), Int64(register.matters.count))
-        let insert = try connection.statement("INSERT OR IGNORE INTO restricted_person(subject, matter) VALUES(?, ?)")
-        for number in last..<max(last, end) {
-            guard let matter = register.matters[UInt32(number + 1)] else { continue }
-            switch matter.state {
-            case .blocked:
-                for record in try records(of: matter) { try block(record.anchor, record.parts, matter.number) }
-            case .destroyed where matter.ground != CentreExpiredData.ground:
-                if try hasUnknownPerson(matter) { try insert.run(Self.unknownPerson, Int64(matter.number)) }
-            case .destroyed, .unblocked, .held, .released: break
-            }
-        }
-        if end < Int64(register.matters.count) { return try apply.deferredTasks.put(off: .acts, on: end) }
-        apply.counters.set(CentreCounters.unreadActs, 0)
-        try noteArrived()
-    }
-
-    /// Cards that one step compares.
-    private static let arrivedLimit = 100
-
-    /// Lets a card wait until all former acts are read.
-    ///
-    /// - Parameter place: number of the record's entries before the one that can make it late.
-    private func postpone(_ anchor: Int64, before place: Int) throws {
-        let insert = try connection.statement(
-            "INSERT OR IGNORE INTO late_card(subject, record, matter, block) VALUES(?, ?, ?, 0)")
-        try insert.run(Int64(-place), anchor, Int64(law.nation.personal.matters.count))
-    }
-
-    /// Notes the late ones among the next cards that arrived or were corrected before all former acts were read.
-    /// Corrected ones come first, because a person whom an officer has left on another card is not late.
-    func noteArrived() throws {
-        let cards: [(anchor: Int64, last: UInt32, place: Int64)] = try connection.rows(
-            "SELECT record, matter, -subject FROM late_card WHERE subject <= 0 ORDER BY subject, record LIMIT ?",
-            Int64(Self.arrivedLimit)
-        ) { ($0.integer(0), UInt32($0.integer(1)), $0.integer(2)) }
-        let delete = try connection.statement("DELETE FROM late_card WHERE subject = ? AND record = ?")
-        let reading = CentreReading(store: store, connection: connection)
-        for card in cards {
-            try delete.run(-card.place, card.anchor)
-            guard let stored = try reading.record(card.anchor),
-                let record = try reading.describe(stored, apply.preparer), canBeLate(record, stored.id)
-            else { continue }
-            try findDestroyed(beside: apply.slots(of: card.anchor).values)
-            try note(card.anchor, besides: persons(on: stored, before: card.place), upTo: card.last)
-        }
-        if cards.count == Self.arrivedLimit { return try apply.deferredTasks.put(off: .arrived, on: 0) }
-        try apply.fingerprints.scheduleAll()
-    }
-
-    /// Returns all subjects of the persons who were on a card before one of its entries.
-    private func persons(on stored: CentreReading.Record, before place: Int64) throws -> Set<SubjectNumber> {
-        guard place > 0 else { return [] }
-        let indexed = IndexReading(store: store, connection: connection)
-        let places = try indexed.places(of: stored.anchor)
-        let documents = stored.documents.filter { places[$0.at.packed, default: 0] < place }
-        let slots = apply.preparer.describe(documents, accounted: stored.day)?.parties.map(\.slot) ?? []
-        let held = try indexed.subjects(of: stored.anchor, after: place - 1)
-        let subjects = Set(slots.compactMap { held[$0] }.map { SubjectNumber($0) })
-        return try apply.persons().members(of: subjects).union(withDestroyed(subjects))
-    }
-
     /// Finds the matters that have destroyed other data of these persons, as the arrival of a card does.
-    private func findDestroyed(beside subjects: some Sequence<SubjectNumber>) throws {
+    func findDestroyed(beside subjects: some Sequence<SubjectNumber>) throws {
         apply.destroyedBeside = [:]
         guard !law.nation.personal.destroyed.isEmpty else { return }
         let rows = apply.subjectRows(in: .present)
         for subject in subjects {
             let matters = try withDestroyed([subject]).compactMap { try rows.place(of: $0)?.matter }
             apply.destroyedBeside[subject] = Set(matters.map { UInt32($0) })
-        }
-    }
-
-    private func hasUnknownPerson(_ matter: PersonalRegister.Matter) throws -> Bool {
-        let rows = apply.subjectRows(in: .present)
-        return try records(of: matter).contains { record in
-            try apply.slots(of: record.anchor).values.contains { try rows.place(of: $0)?.matter == 0 }
         }
     }
 
@@ -198,14 +118,12 @@ struct RestrictionPropagation: ApplyComponent {
     /// Notes the persons on a new card whose data an act has closed before. A claim of the person stays readable,
     /// because officers must decide on it, and so does a consent.
     ///
-    /// During a raise to level 4, the card waits until all former acts are read.
+    /// While a migration reads the stored acts, the card waits.
     func note(_ record: DescribedRecord, anchor: Int64, id: RecordID) throws {
         guard canBeLate(record, id) else { return }
         if try hasUnreadActs() { return try postpone(anchor, before: 0) }
         try note(anchor)
     }
-
-    private func hasUnreadActs() throws -> Bool { try apply.counters.value(CentreCounters.unreadActs) > 0 }
 
     private func note(_ anchor: Int64, except hidden: [SubjectNumber] = []) throws {
         for subject in Set(try apply.slots(of: anchor).values).subtracting(hidden).sorted() {
@@ -219,7 +137,7 @@ struct RestrictionPropagation: ApplyComponent {
     /// - Parameters:
     ///   - former: all subjects of the persons who were on the card before.
     ///   - last: last matter that was there before. The officer of a later one knew the card.
-    private func note(_ anchor: Int64, besides former: Set<SubjectNumber>, upTo last: UInt32 = .max) throws {
+    func note(_ anchor: Int64, besides former: Set<SubjectNumber>, upTo last: UInt32 = .max) throws {
         for subject in Set(try apply.slots(of: anchor).values).sorted() where !former.contains(subject) {
             guard try former.isDisjoint(with: apply.persons().members(of: subject)),
                 let matter = try matter(restricting: subject, except: anchor), matter <= last
@@ -230,7 +148,7 @@ struct RestrictionPropagation: ApplyComponent {
         }
     }
 
-    private func canBeLate(_ record: DescribedRecord, _ id: RecordID) -> Bool {
+    func canBeLate(_ record: DescribedRecord, _ id: RecordID) -> Bool {
         let register = law.nation.personal
         return !register.matters.isEmpty && register.matters(of: id).isEmpty
             && !isAboutOwnData(record.kind.code)
@@ -288,7 +206,7 @@ struct RestrictionPropagation: ApplyComponent {
     ///
     /// - Parameter successor: record that has the card's entries after a join.
     func noteRelinked(_ anchor: Int64, into successor: Int64? = nil) throws {
-        guard apply.level >= .seventh, !law.nation.personal.matters.isEmpty, try forgetAbsentPersons(of: anchor),
+        guard !law.nation.personal.matters.isEmpty, try forgetAbsentPersons(of: anchor),
             let stored = try apply.reading.record(successor ?? anchor),
             let record = try apply.reading.describe(stored, apply.preparer)
         else { return }
@@ -296,15 +214,9 @@ struct RestrictionPropagation: ApplyComponent {
         try noteVisiblePersons(of: stored.anchor, id: stored.id, record.kind)
     }
 
-    /// Deletes the rows that `noteRelinked` left below level 7.
-    func forgetAllAbsentPersons() throws {
-        let anchors = try connection.rows("SELECT DISTINCT record FROM late_card WHERE block IS NULL") { $0.integer(0) }
-        for anchor in anchors { _ = try forgetAbsentPersons(of: anchor) }
-    }
-
     /// Returns true if a person who is no longer on the card was waiting for a restriction. The leader could never
     /// commit it, so all later cards of that person would be late.
-    private func forgetAbsentPersons(of anchor: Int64) throws -> Bool {
+    func forgetAbsentPersons(of anchor: Int64) throws -> Bool {
         let delete = try connection.statement(
             """
             DELETE FROM late_card WHERE record = ?1 AND block IS NULL
@@ -323,7 +235,7 @@ struct RestrictionPropagation: ApplyComponent {
     }
 
     /// Returns all subjects of the persons to whom these belong, also subjects whose data are destroyed.
-    private func withDestroyed(_ subjects: Set<SubjectNumber>) throws -> Set<SubjectNumber> {
+    func withDestroyed(_ subjects: Set<SubjectNumber>) throws -> Set<SubjectNumber> {
         let rows = apply.subjectRows(in: .present)
         var finder = PersonFinder(rows)
         let persons = try finder.persons(changedBy: subjects.sorted().compactMap(rows.known))
@@ -384,7 +296,7 @@ struct RestrictionPropagation: ApplyComponent {
 
 extension CentrePersonalData {
     /// Returns the persons on late cards that no act hides yet, with the matters that have closed their other data.
-    /// Returns none before all cards that arrived during a raise are compared, because an act seems to know all cards
+    /// Returns none before all cards that arrived during a migration are compared, because an act seems to know all cards
     /// before it.
     ///
     /// - Parameter refused: matters whose cards are left out.
@@ -409,18 +321,6 @@ extension CentrePersonalData {
                 if let line, !line.subjects.isEmpty { cards.append((matter, line)) }
             }
             return cards
-        }
-    }
-
-    /// Returns the matters whose persons are not recognised on new cards, because their data were destroyed before
-    /// level 4.
-    package func forgotten() throws(StorageError) -> Set<UInt32> {
-        try store.file.read { connection in
-            let select = try connection.statement("SELECT matter FROM restricted_person WHERE subject = ?")
-            select.bind(RestrictionPropagation.unknownPerson)
-            var matters: Set<UInt32> = []
-            while try select.next() { matters.insert(UInt32(select.integer(0))) }
-            return matters
         }
     }
 

@@ -5,8 +5,8 @@ import Roles
 import Storage
 import Vault
 
-/// Answers of officials about persons, from level 4 on. Table `answer` has them by pairs of subjects, so an answer also
-/// holds for later cards that say the same.
+/// Answers of officials about persons. Table `answer` has them by pairs of subjects, so an answer also holds for
+/// later cards that say the same.
 struct PersonDecisions: ApplyComponent {
     let apply: CentreApply
     let set: TableSet
@@ -65,8 +65,8 @@ struct PersonDecisions: ApplyComponent {
         }
     }
 
-    /// Returns the subject that has a number today. Numbers from before level 4 and those of corrected cards go on
-    /// leading to a person.
+    /// Returns the subject that has a number today. Numbers from before a `PersonDerivation` and those of corrected
+    /// cards still lead to a person.
     func present(_ number: SubjectNumber) throws -> SubjectNumber? {
         try PersonNumbers.present(number, connection, in: set)
     }
@@ -171,7 +171,7 @@ struct PersonDecisions: ApplyComponent {
 
     /// Derives the accounts of two different persons again, because a decision about one can have meant the other.
     private func deriveMatters(of pair: SubjectBonds.Bond) throws {
-        guard law.reachesMeantPersons, law.persons == .present else { return }
+        guard law.persons == .present else { return }
         let anchors = try persons.members(of: [pair.first, pair.second]).flatMap {
             try apply.records(of: $0, limit: Int(Int32.max), in: set)
         }

@@ -146,8 +146,8 @@ package struct CentreAuditLog {
         return groups
     }
 
-    /// Returns the numbers under which the journal has these subjects, each with the stamp before which it counts. Who
-    /// looked at a person before level 4 saw all cards that the number had then.
+    /// Returns the numbers under which the journal has these subjects, each with the stamp before which it counts. An
+    /// officer who read a person before a `PersonDerivation` saw all cards that the number had then.
     ///
     /// - Returns: nil in place of a number if entries about nobody are wanted, too.
     private static func numbers(

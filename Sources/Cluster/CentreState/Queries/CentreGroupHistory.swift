@@ -105,8 +105,8 @@ extension StoppedCentreFiles {
         try file.read { try CentreStore.members($0) }
     }
 
-    /// Returns the level of the group, also if this program does not support it.
+    /// Returns the major version of the release that wrote the store, also if it is newer than this program.
     package func level() throws(StorageError) -> Level {
-        try file.read { try CentreStore.level($0, highest: Level(number: .max)) }
+        try file.read { try CentreStore.level($0) }
     }
 }

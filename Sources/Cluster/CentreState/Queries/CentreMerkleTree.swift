@@ -70,18 +70,6 @@ package struct CentreMerkleTree {
         return leaf >= (try firstLeaf(connection)) + distance ? .leaf(leaf - distance) : .coveredBy(last)
     }
 
-    /// Returns the first leaf that stands for a single entry: that of the raise that began the tree. Leaves before it
-    /// also cover earlier entries, such as a raise to the second level directly before.
-    private static func firstLeaf(_ connection: Connection) throws -> UInt64 {
-        return try connection.row(
-            """
-            SELECT chain.leaf FROM level JOIN chain ON chain.at = level.at
-            WHERE level.number >= ? AND chain.leaf IS NOT NULL ORDER BY level.number LIMIT 1
-            """,
-            Int64(Level.third.number)
-        ) { UInt64($0.integer(0)) } ?? 0
-    }
-
     /// Returns the authors of a territory's or the centre's logs that have an entry with this index.
     package func authors(of place: String, with index: EntryIndex) throws(StorageError) -> [AuthorNumber] {
         try store.file.read { connection in

@@ -296,8 +296,8 @@ package struct CentreRecords {
 
     /// Returns the records with a document of this id; nil if the search needs a scan.
     package func anchors(document: String) throws(StorageError) -> Set<Int64>? {
-        // Older records get the term in the derivation after the raise.
-        guard store.lawInForce.current.indexesDocumentIDs, try store.derivedPercent() == nil,
+        // Stored records can lack the term until the derivation after a migration has ended.
+        guard store.isMigrated, try store.derivedPercent() == nil,
             try !store.file.read({ try UnreadableRecordRetry.hasUnknownKinds($0) })
         else { return nil }
         return try anchors(with: [.documentID(document)])

@@ -69,7 +69,7 @@ package struct CentreRemarks {
 
     /// Returns the remark on a wanted notice whose first day has not come.
     private func earlyStart(of account: StoredAccount, on day: Day) -> [StoredRemark] {
-        guard account.isOpenSearch, account.opened > day, store.law.awaitsDates else { return [] }
+        guard account.isOpenSearch, account.opened > day else { return [] }
         return [StoredRemark(code: "R325", day: account.opened)]
     }
 

@@ -19,8 +19,8 @@ package struct IntakeWarningList {
                 && !(filter.leavesOutNotes && edition.rule($0)?.isNote == true)
         }
         let kinds = filter.kind.map { [$0] } ?? edition.kinds.map(\.code)
-        // Older records get the terms with their sender in the derivation after the raise.
-        var sender = store.law.nation.indexesDoubtSenders ? filter.body : nil
+        // Stored records can lack the terms with their sender until the derivation after a migration has ended.
+        var sender = store.isMigrated ? filter.body : nil
         if sender != nil, try store.derivedPercent() != nil { sender = nil }
         let tokens = codes.flatMap { code in kinds.map { store.blind.token(doubt: code, kind: $0, sender: sender) } }
         if tokens.isEmpty || filter.limit == 0 { return [] }
@@ -106,11 +106,10 @@ extension BlindIndexKey {
 
 extension DescribedRecord {
     /// Tokens that find the record by the codes of its doubts.
-    func doubts(by blind: BlindIndexKey, under law: NationLaw) -> [Token] {
+    func doubts(by blind: BlindIndexKey) -> [Token] {
         let found = edition.doubts(about: written, kind: kind, accounted: accounted)
         return Set(found.map(\.code)).sorted().flatMap { code -> [Token] in
-            let senders: [String?] = law.indexesDoubtSenders ? [nil, sender] : [nil]
-            return senders.map { blind.token(doubt: code, kind: kind.code, sender: $0) }
+            [nil, sender].map { blind.token(doubt: code, kind: kind.code, sender: $0) }
         }
     }
 }

@@ -95,11 +95,10 @@ final class NationalRecordView: NationView {
         }
     }
 
-    /// Returns the person whom a query by IIN alone means, from level 7 on. An earlier query with a wrong first name
+    /// Returns the person whom a query by IIN alone means. An earlier query with a wrong first name
     /// gives the IIN a second holder, who does not count. Nil unless the other cards describe exactly one holder.
     private func onlyHolder(ofNumberOf subject: SubjectNumber) throws -> SubjectNumber? {
-        guard apply.raised >= .seventh,
-            let key = try apply.subjectRows(in: .present).known(subject)?.said.namelessNumberKey
+        guard let key = try apply.subjectRows(in: .present).known(subject)?.said.namelessNumberKey
         else { return nil }
         let described = try apply.values(of: apply.store.blind.token(key)).map { SubjectNumber($0) }.filter {
             try apply.kindsOfRecords(of: $0).contains { $0.kind != CardKind.exchangeQuery }
@@ -190,7 +189,7 @@ final class NationalRecordView: NationView {
             let matter = AccountScope(type: type, key: scope)
             switch try apply.matters().meaning(of: subject, person: person, in: matter) {
             case .nobody:
-                guard apply.level >= .seventh, apply.law.searchKinds.contains(record.kind) else { return .nobody }
+                guard apply.law.searchKinds.contains(record.kind) else { return .nobody }
                 let entries = try apply.matters().cancelledSubjects(of: person, in: matter)
                     .flatMap { try accounts(type: type, of: $0) }.filter { $0.scope == scope }
                 return entries.isEmpty ? .nobody : .entries(entries)

@@ -90,7 +90,7 @@ extension CentreSubjects {
     /// Compares the next sought persons with others. Returns true if the next one was never compared.
     @discardableResult
     package func compareSearches(_ count: Int) throws(StorageError) -> Bool {
-        guard store.catalogue.level >= 5, store.index.lacks == 0 else { return false }
+        guard store.index.lacks == 0 else { return false }
         let memory = store.searchPairs
         if let version = memory.state.withLock({ $0.queue.isEmpty && $0.listed < $0.version ? $0.version : nil }) {
             let searches = try store.file.readDerived { try self.searches($0) }
@@ -129,7 +129,6 @@ extension CentreSubjects {
     func possiblePairs(
         of searches: [SubjectNumber: Day]
     ) throws(StorageError) -> (pairs: [Conflict], uncompared: Int) {
-        guard store.catalogue.level >= 5 else { return ([], 0) }
         let before = store.searchPairs.state.withLock { $0 }
         var urgent = searches.keys.filter { before.persons[$0]?.version != before.version }
         if urgent.count > Self.comparedAtOnce {

@@ -17,7 +17,7 @@ extension CentreSubjects {
     /// Two subjects that may be one person, according to a finding on the record with this number.
     package struct Conflict: Hashable, Sendable {
         package var pair: SubjectBonds.Bond
-        /// Rule of the finding; empty for persons who were one person below level 4.
+        /// Rule of the finding; empty for persons whom a `PersonDerivation` has divided.
         package var code: String
         package var record: Serial
         package var day: Day

@@ -30,7 +30,7 @@ struct AccountRows {
             event.act.map { Int64($0.number) })
     }
 
-    /// Returns who is in the slots of a record and, from level 4 on, who was there before corrections and before the
+    /// Returns who is in the slots of a record, and who was there before corrections and before the
     /// act of an official (`MisattributedCards`).
     ///
     /// - Parameters:

@@ -42,7 +42,7 @@ struct AccountWork: ApplyComponent {
 
     /// Derives the accounts of a stored record again.
     ///
-    /// - Parameter isRaised: true if the rules may have changed since the last time.
+    /// - Parameter isRaised: true if a `Derivation` replaces the stored rows.
     /// - Returns: the record as it is stored and merged; nil if there is none.
     @discardableResult
     func deriveAgain(
@@ -68,7 +68,7 @@ struct AccountWork: ApplyComponent {
         try apply.unread.note(stored.documents, of: anchor)
         var formerScopes = record.claims.map(\.scope)
         if isRaised {
-            // Below level 4, numbers were compared as they were written.
+            // Stored scopes can have the numbers as they were written.
             for values in Set([record.values, record.written]) {
                 formerScopes += law.rules.scopes(
                     of: AccountRecord(
@@ -148,7 +148,7 @@ struct AccountWork: ApplyComponent {
     ) throws -> [AccountEvent] {
         let all = try statedEvents(of: record, anchor: anchor, number: number, subjects: subjects, isNew: isNew)
         let day = max(record.accounted, Day(milliseconds: apply.latestMilliseconds))
-        guard law.awaitsDates, let next = all.filter({ $0.isPending(on: day) }).map(\.day).min() else { return all }
+        guard let next = all.filter({ $0.isPending(on: day) }).map(\.day).min() else { return all }
         try DueRows(statements: statements)
             .insert(PendingRuleChecks.Key(anchor: anchor, code: Self.pendingCode, path: ""), on: next.adding(days: -1))
         return all.filter { !$0.isPending(on: day) }
@@ -300,7 +300,7 @@ struct AccountWork: ApplyComponent {
     func derive(_ scope: AccountScope, newEvents: Int = 0) throws {
         for set in statements.sets { try CaseWork(apply: apply, set: set).derive(scope, newEvents: newEvents) }
         if statements.sets.contains(.next) {
-            // Rows from before level 4 have the numbers in clear.
+            // The rows that a `PersonDerivation` replaces have the numbers in clear.
             let sealed = apply.sealed(scope)
             try ChangedAccounts(connection: connection).note(sealed, former: law.persons == .present ? sealed : scope)
         }

@@ -3,8 +3,8 @@ import Law
 import Records
 import Storage
 
-/// Derives register entries from stored events. From level 5 on, a decision also applies to the matching person in its
-/// case (`CasePersons`).
+/// Derives register entries from stored events. A decision also applies to the matching person in its case
+/// (`CasePersons`).
 ///
 /// Only the case's cards and officials' identity decisions are used, so no other card can change the match.
 struct CaseReading {
@@ -36,7 +36,7 @@ struct CaseReading {
 
     /// Returns whom the decisions of a scope mean beside their own persons.
     func reaches(of events: [AccountEvent]) throws -> [Reach] {
-        guard law.reachesMeantPersons, events.count > 1, let scope = events.first?.scope else { return [] }
+        guard events.count > 1, let scope = events.first?.scope else { return [] }
         let strangers = self.strangers(in: events, withCandidates: true)
         guard !strangers.isEmpty, try isOneMatter(scope) else { return [] }
         let matter = try persons(of: scope)

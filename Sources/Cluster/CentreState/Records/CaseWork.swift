@@ -13,7 +13,7 @@ struct CaseWork: ApplyComponent {
     /// - Parameter newEvents: as in `AccountWork.derive`.
     func derive(_ scope: AccountScope, newEvents: Int) throws {
         let events = try store(scope, newEvents: newEvents)
-        guard law.reachesMeantPersons, !scope.isOfRecord, law.caseTypes.contains(scope.type),
+        guard !scope.isOfRecord, law.caseTypes.contains(scope.type),
             newEvents == 0 || events.contains(where: { $0.effect == .open })
         else { return }
         for type in try apply.matters(in: set).crowdedTypes(beside: apply.sealed(scope)) {
@@ -26,7 +26,7 @@ struct CaseWork: ApplyComponent {
         let sealed = apply.sealed(scope)
         let rows = AccountRows(connection)
         let events = try rows.events(of: sealed, try statements[.selectEvents, in: set])
-        let isJudged = law.reachesMeantPersons && set == .present
+        let isJudged = set == .present
         let first = events.first { $0.concerns != .everyone }?.concerns
         let hasSeveral = isJudged && events.contains { $0.concerns != .everyone && $0.concerns != first }
         let before = hasSeveral ? try stored(in: sealed) : []

@@ -18,7 +18,7 @@ struct FactRows: ApplyComponent {
         subjects: [UInt16: SubjectNumber], isNew: Bool
     ) throws {
         let row = StoredFactRow(record: record, anchor: anchor, table: table, territory: territory, subjects: subjects)
-        if !isNew, statements.sets == [.present], try apply.pastRows.isKept {
+        if !isNew, statements.sets == [.present] {
             if try row.isStored(connection, token: apply.numberToken) { return }
             try apply.pastRows.keepFacts(of: anchor, in: table)
         }
@@ -59,7 +59,7 @@ struct FactRows: ApplyComponent {
             record: record, anchor: stored.anchor, table: table, territory: territory, subjects: subjects)
         if try row.isStored(connection, token: apply.numberToken) { return false }
         // Published breakdowns are counted from the earlier facts.
-        if law.catalogue.level >= 7, law.nation.placed != FiledReports(), try apply.pastRows.isKept {
+        if law.nation.placed != FiledReports() {
             try apply.pastRows.keepFacts(of: row.anchor, in: table)
         } else {
             try apply.pastRows.restart()
@@ -77,8 +77,8 @@ struct FactRows: ApplyComponent {
         if !record.discrepancies.isEmpty || previous?.discrepancies.isEmpty == false {
             store.conflictIndex.noteChange(of: anchor)
         }
-        // After a raise, the stored rows can follow other merge rules than `previous` does.
-        if let previous, !previous.discrepancies.isEmpty || law.nation.detectsAllConflicts {
+        // After a migration, the stored rows can follow other merge rules than `previous` does.
+        if previous != nil {
             let delete = try statements[.deleteDiscrepancies]
             try delete.run(anchor)
         }

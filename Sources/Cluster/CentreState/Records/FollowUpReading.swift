@@ -38,9 +38,9 @@ struct FollowUpReading {
             ).compactMap(card)
             guard let reference = alike.reference else { return cards }
             return try cards.flatMap { named in
-                // Below level 7, a card also counts for a record that it named before a correction.
+                // The index also has the records that a card named before a correction.
                 try self.cards(of: kind, reference.path, named.name).filter {
-                    preparer.law.catalogue.level < 7 || $0.values.text(reference.field) == named.name
+                    $0.values.text(reference.field) == named.name
                 }
             }
         case .moved(let moved):

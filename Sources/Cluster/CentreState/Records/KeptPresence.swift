@@ -4,13 +4,12 @@ import Records
 import Storage
 import Wire
 
-/// Keeps which destroyed fields each version of a card had filled in, if an account rule asks for that (level 5). An
+/// Keeps which destroyed fields each version of a card had filled in, if an account rule asks for that. An
 /// inspection is about its subject only if the card has a BIN. Without this fact, the entry would be about nobody, and
 /// the cancelled entry of a former subject would disappear.
 extension PersonalDataErasure {
     /// - Parameter record: the record before the act closes these parts.
     func keepPresence(in parts: [PersonalAct.Part], of record: DescribedRecord, _ stored: CentreReading.Record) throws {
-        guard apply.raised >= .fifth else { return }
         let rules = law.catalogue.allAccountTypes.flatMap(\.rules).filter { $0.kind == record.kind.code }
         let fields = Set(rules.flatMap(\.fields)).filter { field in
             parts.contains { record.kind.placement(of: field) == .person(slot: $0.slot) }

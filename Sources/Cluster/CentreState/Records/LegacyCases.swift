@@ -12,7 +12,7 @@ extension CaseReading {
     /// Returns the entries of a scope, each without the decisions of another territory's case.
     func entriesByTerritory(of events: [AccountEvent], type: AccountType) throws -> [AccountEntry] {
         let entries = accountEntries(of: events, type: type)
-        guard law.catalogue.level >= 6, law.nation.senders.earlierRegisters > 0,
+        guard law.nation.senders.earlierRegisters > 0,
             entries.first?.scope.isOfRecord == false, events.contains(where: { $0.concerns == .everyone })
         else { return entries }
         var origins: [Serial: Origin] = [:]

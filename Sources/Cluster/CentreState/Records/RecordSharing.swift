@@ -40,7 +40,7 @@ struct RecordSharing: ApplyComponent {
         guard opens, !holders.contains(author.territory) else { return }
         known.add(author.territory, dot: document.at)
         // A join can bring an opening whose territory was released.
-        if apply.level >= .seventh, !known.territories.contains(author.territory) { return }
+        guard known.territories.contains(author.territory) else { return }
         for one in record.documents where apply.authors[one.at.author]?.territory != author.territory {
             try apply.downlinks.send(entry: one.at, to: author.territory)
         }
@@ -50,7 +50,6 @@ struct RecordSharing: ApplyComponent {
     /// Returns the territories that would hold only a part of two joined records. Call it before the join.
     /// `sendToHolders` serves the others: the holders of the kept record, and those that hold the other by an opening.
     func holdersLacking(_ kept: Int64, afterJoining joined: Int64) throws -> [String] {
-        guard apply.level >= .seventh else { return [] }
         let served = try holders(kept, entries(of: kept)).territories
         return try CentreStore.transferred(joined, connection).territories.filter { !served.contains($0) }
     }
@@ -100,7 +99,7 @@ struct RecordSharing: ApplyComponent {
     }
 
     private func send(_ change: HoldingNotice, _ anchor: Int64, to territory: String) throws {
-        guard apply.level >= .seventh, apply.hasDownlink(territory) else { return }
+        guard apply.hasDownlink(territory) else { return }
         let notice = Notice(code: change.rawValue, text: String(anchor))
         try apply.downlinks.send(DownlinkItem.notice(notice).encoded(), to: territory)
     }
@@ -129,12 +128,12 @@ struct RecordSharing: ApplyComponent {
     /// Sends the entries of a record to a new holder, openings first, and the numbers of the record.
     private func sendHistory(of anchor: Int64, _ entries: [RecordEntry], to territory: String) throws {
         // Until the numbers arrive, a node would show the entries as part of its other record with this id.
-        let hasNamesake = try law.nation.detectsAllConflicts && apply.placing.namesake(of: anchor, in: territory) != nil
+        let hasNamesake = try apply.placing.namesake(of: anchor, in: territory) != nil
         if hasNamesake { try sendNumbers(of: anchor, entries, to: territory) }
         // A node splits a joined record unless the numbered opening is its first one (`separated`). A former holder
         // already has a number, which can belong to another opening.
         let openings = entries.filter(\.opens)
-        let numbered = apply.level >= .seventh && openings.count > 1 ? openings.first?.at : nil
+        let numbered = openings.count > 1 ? openings.first?.at : nil
         func rank(_ entry: RecordEntry) -> Int { entry.at == numbered ? 0 : entry.opens ? 1 : 2 }
         for entry in entries.sorted(by: { (rank($0), $0.stamp, $0.at) < (rank($1), $1.stamp, $1.at) })
         where apply.authors[entry.at.author]?.territory != territory {

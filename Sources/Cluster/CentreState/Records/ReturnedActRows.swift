@@ -21,13 +21,7 @@ struct ReturnedActRows: ApplyComponent {
     /// - Parameter asked: the recovery for which the centre has asked for the report; nil if it has not asked.
     func insert(_ entry: ForeignEntry, _ asked: Loss?) throws {
         guard entry.at.author == .centre, let decision = Decision(entry: entry.bytes) else { return }
-        guard apply.level >= .fifth else {
-            guard let asked, case .personal = decision.matter, entry.at.index > asked.own, law.nation.isSigned(decision)
-            else { return }
-            return try insert(entry.bytes, at: entry.at.packed, asked)
-        }
-        guard apply.level >= .sixth || decision.matter.isNeededByCards,
-            try !connection.holds("SELECT 1 FROM archive WHERE at = ? AND bytes = ?", entry.at.packed, entry.bytes),
+        guard try !connection.holds("SELECT 1 FROM archive WHERE at = ? AND bytes = ?", entry.at.packed, entry.bytes),
             try !connection.holds("SELECT 1 FROM returned_act WHERE bytes = ?", entry.bytes),
             let loss = try loss(of: decision, at: entry.at, asked), try isSigned(decision, after: loss)
         else { return }
@@ -89,7 +83,6 @@ struct ReturnedActRows: ApplyComponent {
     /// Returns why a batch cannot be applied yet; nil if it can. Without its edition, a card would be stored without
     /// its persons. The territory sends the batch again.
     func reasonToWait(_ entries: [PreparedEntry]) throws -> String? {
-        guard apply.level >= .fifth else { return nil }
         if try RollbackRows(apply: apply).isRolledBack { return Rollback.reason }
         var days: [Day] = []
         for entry in entries {

@@ -16,14 +16,12 @@ struct SubjectActs: ApplyComponent {
 
     /// Carries out an act. Returns nil, or the reason why the act has no effect.
     private func refusal(of act: SubjectAct, at: LogAddress) throws -> OwnOutcome? {
-        // Below level 4, acts name subjects by numbers that only the tables of that time know.
-        let isOfPresentPersons = law.persons == .present && apply.raised >= .fourth
         switch act {
         case .judge(let first, let second, let verdict):
             return try apply.likenessReview.judge(first, second, verdict, at: at)
         case .join(let first, let second):
             return try RecordJoining(apply: apply).join(first, second)
-        case _ where isOfPresentPersons:
+        case _ where law.persons == .present:
             return try PersonDecisions(apply: apply, set: .present).take(act, at: at)
         case .link(let pair), .unlink(let pair):
             guard law.persons == .deriving, try apply.personDerivation.note(pair, isSame: act == .link(pair), at: at)

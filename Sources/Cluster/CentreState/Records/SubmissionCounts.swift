@@ -20,17 +20,17 @@ struct SubmissionCounts {
     private var firstDocuments: [Key: Int64] = [:]
     private var firstZeros: [Key: Int64] = [:]
 
-    /// - Parameters:
-    ///   - index: index of the proposal; nil while no history is kept.
-    ///   - lastMonth: last month for which a zero report counts.
-    mutating func add(_ document: PreparedDocument, accepted: Day, by index: Int64?, lastMonth: Int) {
+    /// A zero report counts for no month after the one in which it was accepted.
+    ///
+    /// - Parameter index: index of the proposal.
+    mutating func add(_ document: PreparedDocument, accepted: Day, by index: Int64) {
         let entry = document.entry
         if entry.act == .register {
             let key = Key(month: Self.month(of: accepted), sender: entry.sender, kind: entry.kind)
             documents[key, default: 0] += 1
             if documents[key] == 1 { firstDocuments[key] = index }
         } else if entry.act == .zero, let record = document.alone, let period = Self.period(of: record) {
-            for month in Self.months(of: period) where month <= lastMonth {
+            for month in Self.months(of: period) where month <= Self.month(of: accepted) {
                 let key = Key(month: month, sender: entry.sender, kind: entry.kind)
                 zeros[key, default: 0] += 1
                 if zeros[key] == 1 { firstZeros[key] = index }
@@ -81,12 +81,8 @@ struct SubmissionCounts {
 
 extension CentreApply {
     func addHanded(_ document: PreparedDocument, accepted: Day, anchor: Int64) throws {
-        let index = try pastRows.isKept ? Int64(index.number) : nil
-        let timesZeros = law.catalogue.level >= 7
-        handed.add(
-            document, accepted: accepted, by: index, lastMonth: timesZeros ? SubmissionCounts.month(of: accepted) : .max
-        )
-        guard timesZeros, document.entry.act == .zero, let record = document.alone else { return }
+        handed.add(document, accepted: accepted, by: Int64(index.number))
+        guard document.entry.act == .zero, let record = document.alone else { return }
         try ZeroReportRows(connection: connection).insert(record, anchor: anchor, law.nation.senders)
     }
 }

@@ -9,7 +9,7 @@ import Wire
 
 /// Tracks records that were derived without some of their blocks, and derives them again when decryption may succeed.
 ///
-/// The centre applies the readable part of such an entry, so one block cannot stall the log. From level 5 on, the
+/// The centre applies the readable part of such an entry, so one block cannot stall the log. The
 /// record gets a row in `due` that never becomes due. The row lists the missing blocks. A new edition, a destruction or
 /// a new leader turns these rows into deferred work.
 struct UnreadableRecordRetry: ApplyComponent {
@@ -37,7 +37,6 @@ struct UnreadableRecordRetry: ApplyComponent {
     }
 
     private func park(_ anchor: Int64, _ path: String) throws {
-        guard apply.level >= .fifth else { return }
         let delete = try connection.statement("DELETE FROM due WHERE day IN (?, ?) AND record = ? AND code = ?")
         try delete.run(Int64(DeferredWork.day.number), Int64(Self.never.number), anchor, DeferredWork.unread.rawValue)
         try DueRows(statements: statements)

@@ -4,7 +4,7 @@ import Reports
 import Storage
 import StoreBase
 
-/// Timeliness of zero reports, which have no facts. The first one at level 7 creates the table.
+/// Timeliness of zero reports, which have no facts.
 struct ZeroReportRows {
     let connection: Connection
 
@@ -13,12 +13,6 @@ struct ZeroReportRows {
             let period = ZeroPeriod(in: record.values, of: record.kind).map(ReportPeriod.init(of:)),
             SubmissionCounts.month(of: period.lastDay) <= SubmissionCounts.month(of: record.accounted)
         else { return }
-        try connection.execute(
-            """
-            CREATE TABLE IF NOT EXISTS zero_report(
-                day INTEGER NOT NULL, record INTEGER NOT NULL, sender TEXT NOT NULL, is_late INTEGER NOT NULL,
-                PRIMARY KEY(day, record)) WITHOUT ROWID
-            """)
         let duty = { senders.dutyMonths(of: record.sender, kind: record.kind.code, monthEnding: $0) }
         let isLate = record.edition.isLate(record.kind, values: record.values, zeroOf: duty, received: record.accounted)
         try connection.statement("INSERT OR IGNORE INTO zero_report VALUES(?, ?, ?, ?)")
@@ -27,8 +21,7 @@ struct ZeroReportRows {
 
     /// Returns the uncancelled reports whose periods end on these days. A repeated report counts once.
     func all(in days: ClosedRange<Day>) throws -> [(sender: String, territory: String, isLate: Bool)] {
-        guard try connection.holds("SELECT 1 FROM sqlite_schema WHERE name = ?", "zero_report") else { return [] }
-        return try connection.rows(
+        try connection.rows(
             """
             SELECT zero.sender, record.territory, min(zero.is_late) FROM zero_report AS zero
             CROSS JOIN record ON record.at = zero.record WHERE zero.day BETWEEN ? AND ? AND record.state <> ?

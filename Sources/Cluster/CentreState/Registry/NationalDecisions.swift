@@ -17,7 +17,7 @@ struct NationalDecisions: ApplyComponent {
             return .refused(code: refusal.code, reason: "\(refusal)")
         }
         if case .editionEnacted = decision.matter,
-            let table = FactTable.all(of: nation.catalogue, at: nation.level).first(where: { !$0.isPossible })
+            let table = FactTable.all(of: nation.catalogue).first(where: { !$0.isPossible })
         {
             return .refused(code: "edition", reason: "\(table.kind) has more facts than a table has columns")
         }
@@ -28,7 +28,7 @@ struct NationalDecisions: ApplyComponent {
             try ReturnedActRows(apply: apply).noteEnacted(text)
             try apply.proceedings.moveTerms(from: text.from)
         }
-        try apply.derivation.follow(decision, since: before)
+        try apply.inPlaceDerivation.begin(since: before)
         let insert = try connection.statement("INSERT INTO decision(at) VALUES(?)")
         try insert.run(at.packed)
         if case .personal(let act) = decision.matter {
@@ -60,8 +60,7 @@ struct NationalDecisions: ApplyComponent {
             try table.make(in: connection)
             let needsIndex = !table.termColumns.isEmpty && !apply.isTrial
             if needsIndex { try table.makeIndexes(in: connection) }
-            // Below level 5, the derivation begins again with new tables.
-            guard apply.level >= .fifth, statements.sets.contains(.next) else { continue }
+            guard statements.sets.contains(.next) else { continue }
             try table.make(in: connection, set: .next)
             if needsIndex { try table.makeIndexes(in: connection, set: .next) }
         }
@@ -123,7 +122,7 @@ extension CentreStore {
         law.prepare(for: all.map(\.decision))
         for (place, taken) in all.enumerated() {
             do throws(NationLaw.Refusal) {
-                try law.take(taken.decision, proven: true, isVerified: place < count)
+                try law.replay(taken.decision, isVerified: place < count)
             } catch {
                 throw StorageError.damaged(
                     file: connection.file, what: "decision \(taken.decision.act.number) cannot be applied: \(error)")

@@ -131,7 +131,7 @@ struct RegistryActs: ApplyComponent {
         case .reseated:
             let named = try CentreSeats(connection: connection).all().filter { $0.isCalled(act.name) }.map(\.author)
             try closeAuthors(
-                of: territory, only: registry.replacesSeatsIndividually && !act.name.isEmpty ? named : nil,
+                of: territory, only: act.name.isEmpty ? nil : named,
                 because: .node(territory: territory, act: basis))
         case .handed:
             return try apply.sharing.handOver(act, at: at, index: index)
@@ -148,7 +148,6 @@ struct RegistryActs: ApplyComponent {
 
     /// Repeats a closure that the centre has lost. The signed copy of a closure that is in force changes nothing.
     func repeatClosure(in decision: Decision, at: LogAddress, index: LogIndex) throws {
-        guard apply.level >= .sixth else { return }
         if case .seatClosed(let closed) = decision.matter {
             let open = try CentreSeats(connection: connection).all().filter {
                 $0.isInUse && closed.covers($0.author, of: $0.territory, key: $0.key?.bytes)
@@ -192,10 +191,8 @@ extension CentreApply {
         let bodies = try CentreStore.bodies(connection).map {
             ($0.code, Registry.Body(isClosed: $0.closedBy != nil, successor: $0.successor))
         }
-        var registry = Registry(
+        return Registry(
             authors: authors.mapValues(\.registered), bodies: Dictionary(uniqueKeysWithValues: bodies))
-        registry.replacesSeatsIndividually = level >= .fifth
-        return registry
     }
 }
 
