@@ -15,7 +15,7 @@ import Wire
 struct AccountsAnewTests {
     @Test(arguments: Sweep.seeds(2, of: [1, 112, 2, 3, 4, 5]))
     func storedAccountsEqualDerivedOnes(seed: UInt64) throws {
-        let fixture = try CentreFixture(at: seed.isMultiple(of: 2) ? .fourth : .newest)
+        let fixture = try CentreFixture()
         let history = try AccountHistory(seed: seed, fixture: fixture)
         var dice = Dice(seed: seed &+ 1000)
         var acts = SubjectActs()
@@ -26,11 +26,11 @@ struct AccountsAnewTests {
                 return
             }
             if dice.below(3) == 0 { try acts.one(in: fixture, &dice) }
-            // Some groups are raised in between, which derives all accounts again.
+            // Some stores are migrated in between, which derives all accounts again.
             if turn == 100, seed.isMultiple(of: 2) {
-                try fixture.raise()
+                try fixture.upgrade(from: 4)
                 try fixture.finishDeferredWork()
-                #expect(try fixture.store.check.accounts().holds, "seed \(seed), raised")
+                #expect(try fixture.store.check.accounts().holds, "seed \(seed), migrated")
             }
             guard turn % 40 == 0 else { continue }
             // The store must not depend on what is in memory.
@@ -52,8 +52,8 @@ struct AccountsAnewTests {
     private static func expectTheSameFromTheSameLog(
         _ fixture: CentreFixture, _ seed: UInt64, _ dice: inout Dice
     ) throws {
-        let other = try CentreFixture(at: nil)
-        try other.replay(fixture.history, inGroupsOf: 1 + dice.below(12), reopening: false)
+        let other = try CentreFixture(isStarted: false)
+        try other.replay(fixture, inGroupsOf: 1 + dice.below(12))
         let (own, theirs) = (try fixture.store.check.stateDigests(), try other.store.check.stateDigests())
         #expect(own.applied == theirs.applied)
         for (left, right) in zip(own.tables, theirs.tables) {

@@ -5,7 +5,7 @@ import Records
 import Storage
 import Testing
 
-/// Tests of searches from level 4 on: any two facts find a person, and the answer says how.
+/// Tests of searches: any two facts find a person, and the answer says how.
 struct AnyFactsTests {
     private let fixture: CentreFixture
     private let almaty: TestTerritory

@@ -10,7 +10,7 @@ import Testing
 import Vault
 import Wire
 
-/// The fixture starts without an index, so that each test can compare the index with a scan.
+/// Compares the index of the audit log with a scan.
 struct AuditIndexTests {
     private let fixture: CentreFixture
     private let almaty: TestTerritory
@@ -19,7 +19,7 @@ struct AuditIndexTests {
     private let persons: [PartyIdentity]
 
     init() throws {
-        fixture = try CentreFixture(at: .fifth)
+        fixture = try CentreFixture()
         almaty = try fixture.seat("KZ-75")
         number = almaty.register(
             "CR-2", "P1", person(iin: "850707100017", "Абенова", "Асел") + [("status", Value.text("SUSP"))])
@@ -64,6 +64,9 @@ struct AuditIndexTests {
         }
     }
 
+    /// Makes queries scan the log, and leaves new entries out of the index.
+    private func disableIndex() throws { try fixture.edit("DELETE FROM counter WHERE name = 'audit indexed'") }
+
     private struct Found: Equatable {
         var searches: [EntryIndex] = []
         var reasons: [LogAddress] = []
@@ -92,7 +95,6 @@ struct AuditIndexTests {
     }
 
     @Test func readsAboutStrangersAddNoWorkToTheSearchesForAPerson() throws {
-        try fixture.raise()
         let before = try find()
         #expect(before.found.searches.count == 2 && before.found.reasons.count == 2 && before.found.reads.count == 1)
         try addStrangers()
@@ -100,9 +102,10 @@ struct AuditIndexTests {
     }
 
     @Test func resultsAreCompleteDuringTheBackfillAndVotersStoreTheSameRows() throws {
+        try disableIndex()
         try addStrangers()
         let scanned = try find()
-        try fixture.raise()
+        try fixture.upgrade(from: 5)
         #expect(try find() == scanned)
         try fixture.own(search("iin 850707100017", leaf: 3_000))
         try show(number, leaf: 3_002)
@@ -114,8 +117,8 @@ struct AuditIndexTests {
         #expect(after.found == during.found && after.tested < 10 && during.tested > 600)
         #expect(try fixture.store.journal.lookCounts(on: day...day) == counts)
         #expect(try fixture.store.journal.unusualReaders(on: day) == [AuditedOfficer("officer:marat")])
-        let voter = try CentreFixture(at: nil)
-        try voter.replay(fixture.history, inGroupsOf: 3, reopening: false)
+        let voter = try CentreFixture(isStarted: false)
+        try voter.replay(fixture, inGroupsOf: 3)
         let (own, theirs) = (try fixture.store.check.stateDigests(), try voter.store.check.stateDigests())
         #expect(own.tables.map(\.digest) == theirs.tables.map(\.digest))
     }
@@ -135,14 +138,12 @@ struct AuditIndexTests {
             }
             return lists
         }
-        let scanned = try lists()
-        fixture.leaderMilliseconds = end
-        try fixture.raise()
-        #expect(try lists() == scanned)
+        let indexed = try lists()
+        try disableIndex()
+        #expect(try lists() == indexed)
     }
 
     @Test func aReasonWithTooManyTermsIsStillFound() throws {
-        try fixture.raise()
         let reason = (0...2_000).map { String($0) }.joined(separator: " ") + " Абенова Асел"
         try fixture.own(search("iin 520314100012", reason: reason, leaf: 3_000))
         #expect(try find().found.reasons.count == 3)
@@ -150,7 +151,7 @@ struct AuditIndexTests {
 
     @Test(arguments: [true, false])
     func destroyedTextsLeaveNoTokens(isIndexedFirst: Bool) throws {
-        if isIndexedFirst { try fixture.raise() }
+        if !isIndexedFirst { try disableIndex() }
         let found = try find().found
         let parts = try fixture.store.personalData.lines(of: [subject]).flatMap(\.parts)
         try fixture.decide(PersonalAct(.block, number: 1, parts: parts, ground: "94-V/25/2/8", day: Day(20_515)))
@@ -158,13 +159,13 @@ struct AuditIndexTests {
             PersonalAct(
                 .destroy, number: 1, parts: found.reasons.map(PersonalAct.Part.reasons), ground: "94-V/25/2/8",
                 day: Day(20_515), looks: found.searches))
-        if !isIndexedFirst { try fixture.raise() }
+        if !isIndexedFirst { try fixture.upgrade(from: 5) }
         #expect(try find() == (Found(), 0))
         #expect(try fixture.rows("SELECT at FROM audit_block").isEmpty)
 
         let destroyed = try fixture.store.erasures.orders(after: 0, limit: 99).map(\.leaf)
-        let restored = try CentreFixture(at: nil, opening: NewerKeyring(destroyed: Set(destroyed)))
-        try restored.replay(fixture.history, inGroupsOf: 3, reopening: false)
+        let restored = try CentreFixture(isStarted: false, opening: NewerKeyring(destroyed: Set(destroyed)))
+        try restored.replay(fixture, inGroupsOf: 3)
         for query in ["audit_term", "audit_block", "audit_count"].map({ "SELECT * FROM " + $0 }) {
             #expect(try restored.rows(query) == fixture.rows(query), "a replay without the keys ends with equal rows")
         }

@@ -34,8 +34,10 @@ final class CentreFixture {
 
     /// Applied proposals, as the Raft log holds them.
     private(set) var history: [[UInt8]] = []
-    /// Number of proposals before `rewindToLevelThree`; nil without it.
-    var rewoundAfter: Int?
+    /// Changes of the closed files, each with the number of proposals before it.
+    private var edits: [(after: Int, sql: String, withoutIndex: Bool)] = []
+    /// True after `rewindToLevelThree`.
+    var hasLostPersons = false
     private let blindByte: UInt8
     private let opening: any BlockDecryptor
     var storePath: String { folder.appendingPathComponent("store.sqlite").path }
@@ -44,14 +46,14 @@ final class CentreFixture {
 
     /// - Parameters:
     ///   - blind: key of this node's index.
-    ///   - level: level to which the first leader raises the group; nil for a store without entries, as for `replay`.
-    init(blind: UInt8 = 3, at level: Level? = .newest, opening: any BlockDecryptor = MirrorOpening()) throws {
+    ///   - isStarted: true to apply the first leader's start entry; false for an empty store, as for `replay`.
+    init(blind: UInt8 = 3, isStarted: Bool = true, opening: any BlockDecryptor = MirrorOpening()) throws {
         blindByte = blind
         self.opening = opening
         folder = FileManager.default.temporaryDirectory.appendingPathComponent("esep-centre-\(UUID().uuidString)")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         catalogue = try Catalogue.embedded()
-        let key = "\(blind) \(level?.number ?? 0)"
+        let key = "\(blind) \(isStarted)"
         // A mirror must see every transaction.
         let empty = FeedMirror.followsFixtures ? nil : Self.emptyStores.withLock { $0[key] }
         try empty?.write(to: folder)
@@ -61,10 +63,7 @@ final class CentreFixture {
             (history, next, ownStamp) = (empty.history, UInt64(empty.history.count) + 1, empty.stamp)
             return
         }
-        if let level {
-            try own(.control(.started(nonceSalt: 1, software: "test")))
-            try raise(to: level)
-        }
+        if isStarted { try own(.control(.started(nonceSalt: 1, software: "test"))) }
         try reopen(meanwhile: {
             let made = try EmptyStore(in: folder, history: history, stamp: ownStamp)
             Self.emptyStores.withLock { $0[key] = made }
@@ -128,6 +127,23 @@ final class CentreFixture {
         }
     }
 
+    /// Applies the log of another fixture, and repeats each `edit` of that fixture at the same position.
+    func replay(_ other: CentreFixture, inGroupsOf size: Int) throws {
+        var start = 0
+        for (end, sql, withoutIndex) in other.edits {
+            try replay(Array(other.history[start..<end]), inGroupsOf: size, reopening: false)
+            try edit(sql, withoutIndex: withoutIndex)
+            start = end
+        }
+        try replay(Array(other.history[start...]), inGroupsOf: size, reopening: false)
+    }
+
+    /// Closes the store, changes its file and opens it again.
+    func edit(_ sql: String, withoutIndex: Bool = false) throws {
+        edits.append((history.count, sql, withoutIndex))
+        try reopen(withoutIndex: withoutIndex) { try damage(sql) }
+    }
+
     /// Changes a file directly, without the store.
     func damage(_ sql: String, in file: String = "store.sqlite") throws {
         mirror = FeedMirror()
@@ -165,7 +181,7 @@ final class CentreFixture {
         compareOpenCounts()
         compareDocumentCount()
         // A rewound store has no facts until its persons are derived.
-        if FeedMirror.followsFixtures, rewoundAfter == nil { try mirror.follow(store) }
+        if FeedMirror.followsFixtures, !hasLostPersons { try mirror.follow(store) }
         return applied
     }
 
@@ -181,12 +197,6 @@ final class CentreFixture {
             preconditionFailure("a proposal of the centre returned another kind of outcome")
         }
         return outcomes[0]
-    }
-
-    /// Raises the group's level. Older records are derived again with the next empty proposals.
-    @discardableResult
-    func raise(to level: Level = .newest) throws -> OwnOutcome {
-        try own(.control(.levelRaised(LevelRaise(level: level.number, software: "esep \(level.number).0"))))
     }
 
     /// Applies empty proposals until no work is deferred, as a leader does.

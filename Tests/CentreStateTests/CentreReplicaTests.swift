@@ -46,7 +46,7 @@ struct CentreReplicaTests {
         let wanted = try first.store.check.stateDigests()
         #expect(wanted.tables.count > 20)
         for (group, restarts) in [(1, false), (7, false), (1000, false), (3, true)] {
-            let other = try CentreFixture(at: nil)
+            let other = try CentreFixture(isStarted: false)
             try other.replay(first.history, inGroupsOf: group, reopening: restarts)
             let found = try other.store.check.stateDigests()
             #expect(found.applied == wanted.applied)

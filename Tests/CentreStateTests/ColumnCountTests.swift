@@ -134,10 +134,10 @@ struct ColumnCountTests {
     }
 
     /// Cards, corrections and cancellations of three territories, with joins and destructions of persons between them.
-    /// Meanwhile, all cards are derived into other tables, the group is raised, and editions are tried and enacted.
+    /// Meanwhile, editions are tried and enacted, so that cards are derived again.
     @Test(arguments: [(1, FactColumns.defaultBudget), (2, 20_000)] as [(UInt64, Int)])
     func columnsFollowEveryChangeOfTheStore(seed: UInt64, budget: Int) throws {
-        let fixture = try CentreFixture(at: .fourth)
+        let fixture = try CentreFixture()
         let history = try AccountHistory(seed: seed, fixture: fixture, days: 28)
         let plans = try fixture.plansOfAllForms("2026-02")
         let columns = LiveFactColumns(budget: budget)
@@ -148,7 +148,6 @@ struct ColumnCountTests {
             if dice.below(4) == 0 { try acts.one(in: fixture, &dice) }
             if turn % 10 == 9 { try Self.destroyOne(in: fixture, &dice) }
             if turn == 10 { try fixture.own(.control(Self.enacting(on: Day(year: 2026, month: 2, day: 20)))) }
-            if turn == 25 { try fixture.raise() }
             if turn == 35 {
                 let tried = OwnAct.control(Self.enacting(on: Day(year: 2026, month: 3, day: 1)))
                 #expect(try fixture.store.failure(of: [tried], wallMilliseconds: fixture.leaderMilliseconds) == nil)

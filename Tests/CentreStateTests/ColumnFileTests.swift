@@ -108,10 +108,24 @@ struct ColumnFileTests {
         #expect(try fixture.wantedPersons() == 2)
     }
 
-    /// Saving is interleaved with cards, corrections, joins of persons, destructions, a raise and an edition.
+    /// The stamp of each file covers the layout, so a file with another layout is never read.
+    @Test func theFilesOfAnotherReleaseAreOutdated() throws {
+        let (fixture, _, _) = try saved()
+        func areCurrent() throws -> Bool? {
+            try fixture.store.file.read { try ColumnFiles(of: fixture.store, $0)?.areCurrent }
+        }
+        #expect(try areCurrent() == true)
+        let path = fixture.columnFolder + "/layout"
+        let layout = try String(contentsOfFile: path, encoding: .utf8)
+        let older = layout.replacing("release \(Level.newest.number),", with: "release \(Level.newest.number - 1),")
+        try SmallFile.replace(path, with: Array(older.utf8))
+        #expect(try areCurrent() == false)
+    }
+
+    /// Saving is interleaved with cards, corrections, joins of persons, destructions and an edition.
     @Test(arguments: [1, 2] as [UInt64])
     func columnsFromFilesEqualThoseFromTheTablesAtAnyMoment(seed: UInt64) throws {
-        let fixture = try CentreFixture(at: .sixth)
+        let fixture = try CentreFixture()
         let history = try AccountHistory(seed: seed, fixture: fixture, days: 28)
         let kinds = ["CR-1", "CR-2", "WN-1"]
         let upkeep = Upkeep(fixture, kinds: kinds, unsavedRows: 60)
@@ -120,11 +134,6 @@ struct ColumnFileTests {
             try fixture.apply([payload])
             if dice.below(4) == 0 { try acts.one(in: fixture, &dice) }
             if turn % 25 == 24 { try ColumnCountTests.destroyOne(in: fixture, &dice) }
-            if turn == 5 {
-                try upkeep.finish()
-                #expect(fixture.columnFiles.isEmpty, "release 6 can still open the store")
-                try fixture.raise()
-            }
             if turn == 30 {
                 try fixture.own(.control(ColumnCountTests.enacting(on: Day(year: 2026, month: 2, day: 20))))
             }

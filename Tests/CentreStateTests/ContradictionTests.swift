@@ -95,11 +95,4 @@ struct ContradictionTests {
             ])
         #expect(try centre.says("7", of: "A") == "LIMITED R324 2026-03-03" && centre.says("7", of: "B") == "LIMITED")
     }
-
-    @Test func storedCardsGetTheFindingAtTheUpgrade() throws {
-        let centre = try StoryCentre(.asWritten, at: .sixth, Self.notices + [Self.end(["case_no": "75-1"])])
-        #expect(try centre.says("3", of: "W2") == "DETAINED")
-        try centre.upgrade()
-        #expect(try centre.says("3", of: "W2") == Self.marked && centre.findings("R324") == ["R324 E1"])
-    }
 }

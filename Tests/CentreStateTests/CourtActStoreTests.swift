@@ -261,12 +261,11 @@ struct CourtActStoreTests {
     }
 
     @Test(arguments: [false, true])
-    func aConfiscationWithoutMarkAndActIsAFindingAndNoAccountEntry(isOlderThanTheLevel: Bool) throws {
+    func aConfiscationWithoutMarkAndActIsAFindingAndNoAccountEntry(isMigrated: Bool) throws {
         confiscate("K2", act: nil)
         try fixture.send(almaty)
-        if isOlderThanTheLevel {
+        if isMigrated {
             try fixture.rewindToLevelThree()
-            try fixture.raise()
             try fixture.finishDeferredWork()
         }
         #expect(try states("17") == [])

@@ -56,7 +56,7 @@ struct DeferredWorkTests {
     }
 
     /// An earlier release has derived these rows by other rules.
-    @Test func aRaiseDerivesEverythingAgainWithoutDelays() throws {
+    @Test func aMigrationDerivesEverythingAgainWithoutDelays() throws {
         for number in 0..<150 {
             almaty.register(
                 "WN-1", "W\(number)",
@@ -74,7 +74,6 @@ struct DeferredWorkTests {
         }
 
         try fixture.rewindToLevelThree()
-        try fixture.raise()
         let found = try fixture.store.check.accounts()
         #expect(found.obstacle == .deriving && !found.holds && found.differences == [])
         #expect(try fixture.store.derivedPercent() == 0)
@@ -91,6 +90,8 @@ struct DeferredWorkTests {
         #expect((80...85).contains(accounts), "100 of 151 cards are done: \(accounts) %")
         try fixture.reopen()
         try fixture.apply([.own([])])
+        #expect(try searches() == 150)
+        try fixture.finishDeferredWork()
         #expect(try searches() == 150 && fixture.store.derivedPercent() == nil)
         #expect(try fixture.store.check.accounts().holds)
         let changes = try fixture.store.accounts.changes(limit: 1_000)
@@ -174,7 +175,6 @@ struct DeferredWorkTests {
         }
         try fixture.send(almaty)
         try fixture.rewindToLevelThree()
-        try fixture.raise()
         try fixture.finishDeferredWork()
         #expect(try fixture.store.accounts.list(type: "17", limit: 9).map(\.state) == ["RET-ALL"])
         let check = try fixture.store.check.accounts()
@@ -182,11 +182,10 @@ struct DeferredWorkTests {
     }
 
     /// Another edition can come before the end of the work. The second set gets the table of the new card kind.
-    @Test func anEditionDuringARaiseFromLevelThreeAddsItsTables() throws {
+    @Test func anEditionDuringAMigrationFromReleaseThreeAddsItsTables() throws {
         confiscate(150)
         try fixture.send(almaty)
         try fixture.rewindToLevelThree()
-        try fixture.raise()
         // The persons, the decisions about them, and the first accounts.
         for _ in 0..<4 { try fixture.apply([.own([])]) }
         try enactEdition()
@@ -203,12 +202,10 @@ struct DeferredWorkTests {
     }
 
     /// The cluster began with release 0.1.0, whose law has no ready-made figures and no proceedings.
-    @Test func aRaiseGivesAnOldClusterTheWholeLaw() throws {
+    @Test func aMigrationGivesAnOldClusterTheWholeLaw() throws {
         almaty.register("IN-1", "I1", sender: "INSP", [("act_date", .day(Day(20_510)))])
         try fixture.send(almaty)
-        try fixture.damage("DELETE FROM proceeding; DROP TABLE fact_rf_1")
-        try fixture.rewindToLevelThree()
-        try fixture.raise()
+        try fixture.rewindToLevelThree(changing: "DELETE FROM proceeding; DROP TABLE fact_rf_1")
         try fixture.finishDeferredWork()
         for isReopened in [false, true] {
             if isReopened { try fixture.reopen() }

@@ -1,5 +1,4 @@
 import Accounts
-import CentreState
 import Foundation
 import Law
 import Records
@@ -11,6 +10,8 @@ import TestSupport
 import Testing
 import Vault
 import Wire
+
+@testable import CentreState
 
 /// Tests that a change of the law derives the rows that rest on it, and no others.
 @Suite(FollowedByFeed()) struct DerivationTests {
@@ -175,7 +176,6 @@ import Wire
     @Test(arguments: [0, -1], [true, false])
     func aCardAcceptedAfterTheClosingDayCountsAsLate(offset: Int, isClosedFirst: Bool) throws {
         let (fixture, almaty) = try Self.searches(1)
-        try fixture.raise(to: .sixth)
         let load = ClosedLoad(
             sender: "KUI", until: Day(year: 2026, month: 1, day: 1), territories: ["KZ-75"], cards: 0,
             completeFrom: nil, closedOn: Self.today.adding(days: offset))
@@ -253,7 +253,7 @@ import Wire
         }
         try fixture.finishDeferredWork()
         try Self.expectEqualRows(fixture, known)
-        let other = try CentreFixture(at: nil)
+        let other = try CentreFixture(isStarted: false)
         try other.replay(fixture.history, inGroupsOf: 7, reopening: false)
         #expect(
             try other.store.check.stateDigests().tables.map(\.digest)
@@ -297,7 +297,6 @@ import Wire
         for territory in [astana, almaty] { try fixture.send(territory) }
         if isFromLevelThree {
             try fixture.rewindToLevelThree()
-            try fixture.raise()
         } else {
             try Self.enact(from: Self.february, [Self.otherSearches], in: fixture)
         }
@@ -311,16 +310,20 @@ import Wire
         #expect(check.holds, "\(check)")
     }
 
-    @Test func aRaiseReplacesTheDerivationOfLevelFourAndDeletesItsTablesInSteps() throws {
-        let fixture = try CentreFixture(at: .fourth)
+    @Test func aMigrationReplacesTheDerivationOfReleaseFourAndDeletesItsTablesInSteps() throws {
+        let fixture = try CentreFixture()
         let almaty = try fixture.seat("KZ-75")
         Self.search(0..<110, at: almaty)
         try fixture.send(almaty)
-        let released = try #require(ReleasedLaw.sources(at: 4).last)
-        try Self.decide(.editionEnacted(EditionSource(from: Self.february, files: released.files).text), fixture)
-        try fixture.apply([.own([])])
-        try fixture.damage("UPDATE account SET state = 'OLD'; DELETE FROM fact_wn_1")
-        try fixture.raise()
+        let tables = ["account_event", "account"] + fixture.store.tables.values.map(\.name).sorted()
+        try fixture.store.file.transaction { try ShadowTables(connection: $0).make(for: tables) }
+        try fixture.upgrade(
+            from: 4,
+            changing: """
+                INSERT INTO next_fact_wn_1 SELECT * FROM fact_wn_1 LIMIT 100;
+                INSERT INTO due(day, record, code, path) SELECT 0, max(record) + 1, 'records', '' FROM next_fact_wn_1;
+                UPDATE account SET state = 'OLD'; DELETE FROM fact_wn_1
+                """)
         #expect(try fixture.rows("SELECT COUNT(*) FROM old_fact_wn_1") == [["100"]])
         try fixture.finishDeferredWork()
         #expect(

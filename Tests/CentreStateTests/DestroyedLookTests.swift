@@ -116,7 +116,7 @@ struct DestroyedLookTests {
             try fixture.store.erasures.orders(after: 0, limit: 99).filter { $0.author == .centre }.map(\.leaf) == [901])
     }
 
-    @Test func aNoteFromBeforeTheThirdLevelIsDestroyedAsAWhole() throws {
+    @Test func aNoteWithOneBlockForAllIsDestroyedAsAWhole() throws {
         try look("person.find", at: [person], leaf: 901, isApart: false)
         try look("person.find", at: [other], leaf: 911, isApart: false)
         try destroy()
@@ -127,7 +127,7 @@ struct DestroyedLookTests {
     @Test func aKeyIsOrderedOnceAndAllVotersOrderTheSame() throws {
         try look("person.disclose", at: [person], leaf: 901)
         try destroy()
-        let again = try CentreFixture(at: nil)
+        let again = try CentreFixture(isStarted: false)
         try again.replay(fixture.history, inGroupsOf: 3, reopening: true)
         let (own, theirs) = (try fixture.store.check.stateDigests(), try again.store.check.stateDigests())
         for (left, right) in zip(own.tables, theirs.tables) { #expect(left.digest == right.digest, "\(left.name)") }

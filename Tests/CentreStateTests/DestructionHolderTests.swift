@@ -37,7 +37,7 @@ struct DestructionHolderTests {
         #expect(try Self.holders(centre) == left)
         try centre.reopen()
         #expect(try Self.holders(centre) == left, "after a restart")
-        let other = try CentreFixture(blind: 9, at: nil)
+        let other = try CentreFixture(blind: 9, isStarted: false)
         try other.replay(centre.history, inGroupsOf: 3, reopening: false)
         #expect(try Self.holders(other) == left, "at a new leader")
 

@@ -1,22 +1,18 @@
 import CentreState
 import Records
 import Testing
-import Wire
 
 /// Lookups by document id across an upgrade.
 @Suite struct DocumentTermTests {
-    @Test(arguments: [[Level.fifth], [.fourth], [.fourth, .fifth]])
-    func theIndexIsUsedOnceItHasTheIDsOfAllDocuments(levels: [Level]) throws {
-        let fixture = try CentreFixture(at: levels[0])
+    @Test(arguments: [4, 5])
+    func theIndexIsUsedOnceItHasTheIDsOfAllDocuments(release: Int) throws {
+        let fixture = try CentreFixture()
         let territory = try fixture.seat("KZ-75")
         func count(_ id: String) throws -> Int? { try fixture.store.records.anchors(document: id)?.count }
         territory.registerWanted("Cape Coxcomb 1")
         territory.amend(.cancel, "WN-1", record: ("MVD", "Cape Coxcomb 1"), "Order-7", [])
         try fixture.send(territory)
-        for level in levels.dropFirst() + [.sixth] {
-            #expect(try count("Order-7") == nil)
-            try fixture.raise(to: level)
-        }
+        try fixture.upgrade(from: release)
         #expect(try count("Order-7") == nil, "the derivation has not ended")
         try fixture.finishDeferredWork()
         territory.registerWanted("cAPE cOXCOMB 1")

@@ -54,7 +54,7 @@ struct DownlinkPackingTests {
             try fixture.store.downlink(of: "KZ-75", from: first, maximumBytes: 1 << 20)
         }
 
-        /// Rows of the sent items with their number of bytes. A raise judges the cards again, and adds findings.
+        /// Rows of the sent items with their number of bytes. A migration judges the cards again, and adds findings.
         func rows() throws -> (count: Int, bytes: Int) {
             let rows = try fixture.rows(
                 """
@@ -75,18 +75,23 @@ struct DownlinkPackingTests {
             #expect(try cards.items(from: DownlinkPosition(first) + 1) == Array(cards.sent[first...]))
         }
         // Another voter applies other numbers of proposals at once, and has the same rows.
-        let other = try CentreFixture(at: nil)
+        let other = try CentreFixture(isStarted: false)
         try other.replay(cards.fixture.history, inGroupsOf: 13, reopening: false)
         let all = "SELECT territory, position, at, hex(bytes) FROM downlink ORDER BY territory, position"
         #expect(try other.rows(all) == cards.fixture.rows(all))
     }
 
-    @Test func numbersFromBeforeLevelFourLeaveAfterTheRaise() throws {
-        let cards = try Cards(CentreFixture(at: .third))
+    @Test func aMigrationPacksTheNumbersOfReleaseThree() throws {
+        let cards = try Cards(CentreFixture())
         try cards.register(batches: 200)
+        let unpacked = cards.sent.enumerated().map { "('KZ-75', \($0.offset + 1), x'\(Hex.encode($0.element))')" }
+        try cards.fixture.rewindToLevelThree(
+            changing: """
+                DELETE FROM downlink WHERE territory = 'KZ-75' AND at NOTNULL AND bytes NOTNULL;
+                INSERT OR IGNORE INTO downlink(territory, position, bytes) VALUES \(unpacked.joined(separator: ", "))
+                """)
         let before = try cards.rows()
         #expect(before.count >= 200)
-        try cards.fixture.raise()
         try cards.fixture.finishDeferredWork()
         let after = try cards.rows()
         #expect(after.count < before.count * 2 / 3 && after.bytes < before.bytes, "\(after) after \(before)")

@@ -126,7 +126,7 @@ import Wire
         stranger.register("CR-1", "1-c", [])
         _ = try amend(.cancel, "1-x")
         try send([0, 2])
-        let other = try CentreFixture(at: nil)
+        let other = try CentreFixture(isStarted: false)
         try other.replay(fixture.history, inGroupsOf: 2, reopening: true)
         for (own, theirs) in zip(
             try fixture.store.check.stateDigests().tables, try other.store.check.stateDigests().tables)

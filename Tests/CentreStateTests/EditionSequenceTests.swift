@@ -29,7 +29,7 @@ private struct EditionDraft {
     var decision: Decision { TestAuthority.decided(.editionEnacted(source.text)) }
 
     /// The text of release 4 for the same day.
-    var ofLevelFour: EditionDraft {
+    var ofReleaseFour: EditionDraft {
         var draft = self
         draft.files = (ReleasedLaw.sources(at: 4).last?.files ?? [:]).mapValues { String(decoding: $0, as: UTF8.self) }
         return draft
@@ -111,7 +111,7 @@ extension CentreFixture {
             try reasons(EditionDraft(3, 3).withField("text:10"), beside: [june])
                 == ["extra has another type than before (edition of 2026-06-01)"])
         #expect(try reasons(EditionDraft(8, 1).withField("text:10"), beside: [june, EditionDraft(7, 1)]).count == 1)
-        // A release before level 5 has accepted both. The replacement ends the contradiction.
+        // A stored catalogue can have both. The replacement ends the contradiction.
         let urgent = EditionDraft(3, 3).withField("text:10")
         #expect(try reasons(EditionDraft(6, 1).withField("text:10"), beside: [june, urgent]) == [])
     }
@@ -150,18 +150,6 @@ extension CentreFixture {
         #expect(try fixture.store.subjects.find(.iin("850707100017")).count == 1)
     }
 
-    @Test func votersOfLevelFourJudgeEditionsAsTheirReleaseDoes() throws {
-        let base = try ReleasedLaw.catalogue(at: 4)
-        let plain = EditionDraft(6, 1).ofLevelFour.source
-        let later = base.adding(try plain.load())
-        let same = EditionValidator(source: plain, base: later, today: CentreFixture.today)
-        #expect(throws: CatalogueDefect.self) { try same.requireSound() }
-        let urgent = EditionDraft(3, 3).ofLevelFour
-        let proof = EditionValidator(source: urgent.withCode("LETTER").source, base: later, today: CentreFixture.today)
-        try proof.requireSound()
-        #expect(proof.defects().count == 1, "the leader does not propose it")
-    }
-
     @Test func aKindIsEndedAndNeverRemoved() throws {
         let fixture = try CentreFixture()
         #expect(try fixture.decide(EditionDraft(3, 2, hasNewKind: true).decision) == nil)
@@ -181,17 +169,20 @@ extension CentreFixture {
         #expect(try !codes("COR").contains("V001"))
     }
 
-    /// Releases before level 5 have accepted an edition without a kind.
+    /// Release 4 accepted an edition that lacks a kind of the one before. Today's check would refuse it.
     @Test func aCardOfAKindThatALaterEditionLacksStaysInItsPersonsPlan() throws {
-        let fixture = try CentreFixture(at: .fourth)
+        let fixture = try CentreFixture()
         let seat = try fixture.seat("KZ-75")
-        var march = EditionDraft(3, 2).ofLevelFour
+        for draft in [EditionDraft(3, 2), EditionDraft(6, 1)] { #expect(try fixture.decide(draft.decision) == nil) }
+        var march = EditionDraft(3, 2).ofReleaseFour
         march.files["DS-3.json"] = march.files["DS-1.json"]?.replacing("\"DS-1\"", with: "\"DS-3\"")
-        #expect(try fixture.decide(march.decision) == nil)
-        let writer = fixture.writer(seat)
-        #expect(try fixture.decide(EditionDraft(6, 1).ofLevelFour.decision) == nil)
-        try fixture.raise()
+        let stored = Hex.encode(fixture.entry(.control(.decision(march.decision))))
+        try fixture.upgrade(
+            from: 4, changing: "UPDATE archive SET bytes = x'\(stored)' WHERE at = (SELECT min(at) FROM decision)")
         try fixture.finishDeferredWork()
+        let writer = TestTerritory(
+            territory: seat.territory, author: seat.author, seat: seat.seat,
+            catalogue: Catalogue(editions: fixture.store.catalogue.editions.dropLast()))
         writer.registerWanted("w-1")
         writer.register("DS-3", "d-1", person(iin: "850707100017", "Әбенова", "Әсел"))
         _ = try fixture.send(writer)
@@ -222,7 +213,7 @@ extension CentreFixture {
             let writer = lost.writer(seat)
             writer.registerWanted("w-1")
             (author, batch) = (seat.author, writer.batch())
-            centre = try CentreFixture(at: nil)
+            centre = try CentreFixture(isStarted: false)
             try centre.replay(history, inGroupsOf: 3, reopening: false)
             let recovery = Recovery(generation: 1, number: 68, name: "centre-1", address: "h:1", kept: 9, officer: "o")
             try centre.own(.control(.recovered(recovery)))
@@ -361,7 +352,6 @@ extension CentreFixture {
 
     @Test func aLostClosingReturnsWithItsCutoverDay() throws {
         let loss = try Loss(of: EditionDraft(3, 2))
-        try loss.centre.raise(to: .sixth)
         let load = ClosedLoad(
             sender: "KUI", until: Day(20_000), territories: ["KZ-75"], cards: 7, completeFrom: Day(19_000),
             closedOn: Day(20_100))
@@ -374,7 +364,6 @@ extension CentreFixture {
 
     @Test func lostApprovalsReturnSoThatNoRequestCanBeApprovedTwice() throws {
         let loss = try Loss(of: EditionDraft(3, 2))
-        try loss.centre.raise(to: .sixth)
         let asked = (1...3).map { (number: UInt32) in
             ApprovalStep.asked(
                 Approval(
@@ -392,7 +381,6 @@ extension CentreFixture {
 
     @Test func aClosedOfficeReturnsWithASuccessorThatTheCentreHasLostToo() throws {
         let loss = try Loss(of: EditionDraft(3, 2))
-        try loss.centre.raise(to: .sixth)
         try loss.report([
             TestAuthority.decided(.succession(closed: "KZ-39", successor: "KZ-62")),
             TestAuthority.decided(.officeClosed(territory: "KZ-39", successor: "KZ-62")),

@@ -56,7 +56,7 @@ import Wire
         let before = try filled()
         almaty.amend(.cancel, "CR-1", record: ("MVD", "KZ-75-2"), "cancellation", [])
         try register("new")
-        let (member, copied) = (try CentreFixture(at: nil), try CentreFixture(at: nil))
+        let (member, copied) = (try CentreFixture(isStarted: false), try CentreFixture(isStarted: false))
         try member.replay(fixture.history, inGroupsOf: 100, reopening: false)
         try copied.reopen(withoutIndex: true) { _ = try fixture.store.copy(to: copied.storePath) }
         try fixture.reopen()
@@ -67,7 +67,7 @@ import Wire
     }
 
     @Test func aStampOfALostHistoryIsInvalid() throws {
-        let reset = try CentreFixture(at: nil)
+        let reset = try CentreFixture(isStarted: false)
         try reset.replay(fixture.history, inGroupsOf: 100, reopening: false)
         var mirror = try filled()
         try register("lost")
@@ -88,15 +88,14 @@ import Wire
         #expect(try mirror.follow(fixture.store) == (0, 0))
     }
 
-    @Test func aStoreOfLevelFiveHasStampsAfterItsRaise() throws {
-        let old = try CentreFixture(at: .fifth)
+    @Test func aStoreOfReleaseFiveHasStampsAfterItsMigration() throws {
+        let old = try CentreFixture()
         let territory = try old.seat("KZ-75")
         territory.registerWanted("W1")
         try old.send(territory)
         var mirror = FeedMirror()
-        #expect(try mirror.follow(old.store) == (0, 0))
-        #expect(try old.rows("SELECT 1 FROM sqlite_schema WHERE name = 'feed_change'").isEmpty)
-        try old.raise()
+        try old.upgrade(from: 5)
+        try old.applyUpgradeEntry()
         #expect(try mirror.follow(old.store) == (1, 1))
         try old.finishDeferredWork()
     }

@@ -21,10 +21,8 @@ struct FingerprintTests {
     private let almaty: TestTerritory
     private let kostanay: TestTerritory
 
-    init() throws { try self.init(at: .newest) }
-
-    private init(at level: Level) throws {
-        fixture = try CentreFixture(at: level)
+    init() throws {
+        fixture = try CentreFixture()
         almaty = try fixture.seat("KZ-75")
         kostanay = try fixture.seat("KZ-39")
     }
@@ -64,8 +62,8 @@ struct FingerprintTests {
     /// Checks that accounts and persons follow from the cards, and that another voter has the same rows.
     private static func expectSound(_ fixture: CentreFixture) throws {
         #expect(try fixture.store.check.accounts().differences.isEmpty)
-        let other = try CentreFixture(at: nil)
-        try other.replay(fixture.history, inGroupsOf: 7, reopening: false)
+        let other = try CentreFixture(isStarted: false)
+        try other.replay(fixture, inGroupsOf: 7)
         let (own, theirs) = (try fixture.store.check.stateDigests(), try other.store.check.stateDigests())
         for (left, right) in zip(own.tables, theirs.tables) { #expect(left.digest == right.digest, "\(left.name)") }
     }
@@ -139,21 +137,24 @@ struct FingerprintTests {
         #expect(try awaited() == nil && statements() == 0)
     }
 
-    @Test func aRaiseToLevelFiveDeletesTheFingerprintsOfEarlierActs() throws {
-        let tests = try FingerprintTests(at: .fourth)
-        try tests.register("W1")
-        try tests.destroyPerson()
-        try tests.confirm(tests.almaty, tests.kostanay)
-        #expect(try tests.awaited() == [] && tests.statements() == 2, "voters of release 4 keep them")
-        try tests.fixture.raise(to: .fifth)
-        try tests.fixture.finishDeferredWork()
-        #expect(try tests.awaited() == nil && tests.statements() == 0)
-        try Self.expectSound(tests.fixture)
+    /// Release 4 kept fingerprints for ever.
+    private static let withoutDeletions = "DELETE FROM due WHERE code = 'fingerprints'"
+
+    @Test func aMigrationDeletesTheFingerprintsOfEarlierActs() throws {
+        try register("W1")
+        try destroyPerson()
+        try fixture.edit(Self.withoutDeletions)
+        try confirm(almaty, kostanay)
+        #expect(try statements() == 2)
+        try fixture.upgrade(from: 4)
+        try fixture.finishDeferredWork()
+        #expect(try awaited() == nil && statements() == 0)
+        try Self.expectSound(fixture)
     }
 
-    /// Returns a centre that has destroyed every second person at level 4, and derived its records by level 5.
+    /// Returns a centre that has destroyed every second person with release 4, and was migrated.
     private static func derived(endsSeats: Bool) throws -> CentreFixture {
-        let fixture = try CentreFixture(at: .fourth)
+        let fixture = try CentreFixture()
         var dice = Dice(seed: 5)
         for payload in try AccountHistory(seed: 5, fixture: fixture).shuffled(&dice) { try fixture.apply([payload]) }
         let persons = try fixture.rows("SELECT DISTINCT person FROM subject JOIN party ON subject = number ORDER BY 1")
@@ -161,10 +162,11 @@ struct FingerprintTests {
             try fixture.store.subjects.subject(SubjectNumber(#require(UInt64(row[0])))).members
         }
         try fixture.destroy(fixture.store.personalData.lines(of: chosen).flatMap(\.parts))
+        try fixture.edit(withoutDeletions)
         for code in AccountHistory.territories where endsSeats {
             try fixture.own(.control(.territory(TerritoryAct(verb: .reseated, territory: code, act: act))))
         }
-        try fixture.raise(to: .fifth)
+        try fixture.upgrade(from: 4)
         try fixture.finishDeferredWork()
         return fixture
     }

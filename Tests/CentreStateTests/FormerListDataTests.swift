@@ -103,7 +103,7 @@ struct FormerListDataTests {
             let open = document.opened.filter { !$0.isOfDestroyedPerson }
             #expect(open.map(\.slot) == [3 - place], "the other person's block stays readable")
         }
-        let voter = try CentreFixture(at: nil)
+        let voter = try CentreFixture(isStarted: false)
         try voter.replay(fixture.history, inGroupsOf: 1, reopening: false)
         let (mine, theirs) = (try fixture.store.check.stateDigests(), try voter.store.check.stateDigests())
         for (left, right) in zip(mine.tables, theirs.tables) {

@@ -97,23 +97,6 @@ struct FormerPersonTests {
         #expect(try centre.says("3", of: "A") == "WANTED")
     }
 
-    @Test func theUpgradeAddsTheRemarkAboutACancelledCardWithAnotherSpelling() throws {
-        let centre = try StoryCentre(at: .sixth, [.search("A", Self.full), .suspect("B", Self.short)])
-        try centre.cancel("B")
-        #expect(try centre.says("3", of: "A") == "WANTED", "voters of release 6 add none")
-        try centre.upgrade()
-        #expect(try centre.says("3", of: "A").hasPrefix("WANTED R306 CANCELLED"))
-    }
-
-    @Test(arguments: Removal.allCases) func theUpgradeReopensAnEntryThatLevelSixLeftClosed(removal: Removal) throws {
-        let cards = Story.movedCase.cards(Self.short)
-        let centre = try StoryCentre(at: .sixth, cards)
-        try remove(cards[1], by: removal, at: centre)
-        #expect(try centre.entry("1", of: "A").state == "MOVED", "voters of release 6 leave it so")
-        try centre.upgrade()
-        #expect(try centre.says("1", of: "A") == "SUSP")
-    }
-
     // MARK: Random stories
 
     /// Returns a card of one of two cases. Its day follows from its place in the story.

@@ -44,7 +44,7 @@ import Wire
 
         /// Returns a centre that has only this part of its log left.
         static func recovered(from kept: [[UInt8]], skipping skipped: UInt32 = 0) throws -> CentreFixture {
-            let fixture = try CentreFixture(at: nil)
+            let fixture = try CentreFixture(isStarted: false)
             try fixture.replay(kept, inGroupsOf: 3, reopening: false)
             try recover(fixture, generation: 1, skipping: skipped)
             return fixture

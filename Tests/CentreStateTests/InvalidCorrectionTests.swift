@@ -5,9 +5,9 @@ import Testing
 import Wire
 
 struct InvalidCorrectionTests {
-    @Test(arguments: [Level.sixth, .seventh])
-    func aNoticeThatHasLostItsIINHasAFindingFromLevelSevenUntilItIsCorrected(level: Level) throws {
-        let fixture = try CentreFixture(at: level)
+    @Test(arguments: [false, true])
+    func aNoticeThatHasLostItsIINHasAFindingUntilItIsCorrected(isMigrated: Bool) throws {
+        let fixture = try CentreFixture()
         let office = try fixture.seat("KZ-75")
         let iin = try #require(fixture.catalogue.newest.kind("WN-1")?.field(path: "person.iin")).number
         func findings() throws -> [[String]] {
@@ -17,9 +17,9 @@ struct InvalidCorrectionTests {
         let removal = Write(field: iin, place: 0, value: nil, replaces: [Dot(at: office.last, place: 5)])
         office.amend(.correct, "WN-1", record: ("MVD", "1"), "1-a", [removal])
         try fixture.send(office)
-        if level == .sixth {
+        if isMigrated {
+            try fixture.upgrade(from: 6, changing: "DELETE FROM finding WHERE code = 'V104'")
             #expect(try findings() == [])
-            try fixture.raise()
             try fixture.finishDeferredWork()
         }
         #expect(try findings() == [["V104", "person.iin"]])

@@ -16,10 +16,8 @@ import Wire
     private let almaty: TestTerritory
     private let kostanay: TestTerritory
 
-    init() throws { try self.init(at: .newest) }
-
-    private init(at level: Level) throws {
-        fixture = try CentreFixture(at: level)
+    init() throws {
+        fixture = try CentreFixture()
         almaty = try fixture.seat("KZ-75")
         kostanay = try fixture.seat("KZ-39")
     }
@@ -86,16 +84,6 @@ import Wire
         #expect(try late() == ["1: \(number("W2"))"])
     }
 
-    @Test func belowLevelFiveADestructionReachesEveryNewCard() throws {
-        let tests = try LateCardTests(at: .fourth)
-        try tests.register("W1")
-        try tests.act(.block, 1, try tests.parts())
-        try tests.act(.destroy, 1)
-        tests.move(tests.almaty, by: 86_400_000)
-        try tests.register("W2")
-        #expect(try tests.late() == ["1: \(tests.number("W2"))"])
-    }
-
     @Test func aNewCardOfADestroyedPersonIsLateUntilAnOfficerHasDecided() throws {
         try register("W1")
         try act(.block, 1, try parts())
@@ -117,7 +105,7 @@ import Wire
         try register("W6")
         #expect(try late().isEmpty, "an officer has confirmed that the new cards may stand")
 
-        let other = try CentreFixture(at: nil)
+        let other = try CentreFixture(isStarted: false)
         try other.replay(fixture.history, inGroupsOf: 4, reopening: false)
         for (own, theirs) in zip(
             try fixture.store.check.stateDigests().tables, try other.store.check.stateDigests().tables)
@@ -181,27 +169,33 @@ import Wire
     }
 
     /// The leader restricts a late card a moment after its arrival, so an officer's decision can come in between.
-    @Test(arguments: [Level.sixth, .newest], [false, true])
-    func aLiftedRestrictionEndsAlthoughALateCardWasJoinedOrReassigned(level: Level, isJoined: Bool) throws {
-        let tests = try LateCardTests(at: level)
-        let fixture = tests.fixture
-        try tests.register("W1")
-        try tests.act(.block, 1, try tests.parts())
+    @Test(arguments: [false, true])
+    func aLiftedRestrictionEndsAlthoughALateCardWasJoinedOrReassigned(isJoined: Bool) throws {
+        try register("W1")
+        try act(.block, 1, try parts())
         if isJoined {
-            try tests.joinLateCard(to: "W1")
+            try joinLateCard(to: "W1")
         } else {
-            try tests.register("W2")
+            try register("W2")
             let card = try fixture.number(of: "W2")
             #expect(try fixture.act(.part([card], of: fixture.subject(of: "W2"), to: nil)) == .recorded)
         }
-        #expect(try tests.late().isEmpty)
-        try tests.act(.unblock, 1)
-        if level == .sixth {
-            #expect(try fixture.rows("SELECT 1 FROM late_card WHERE block IS NULL").count == 1, "as in release 6")
-            try fixture.raise()
-        }
-        try tests.register("W3")
-        #expect(try tests.late().isEmpty)
+        #expect(try late().isEmpty)
+        try act(.unblock, 1)
+        try register("W3")
+        #expect(try late().isEmpty)
+    }
+
+    /// Release 6 kept the row of a late card that was joined to another record.
+    @Test func aMigrationForgetsAPersonWhoHasLeftALateCard() throws {
+        try register("W1")
+        let subject = try fixture.subject(of: "W1")
+        try act(.block, 1, try parts())
+        try act(.unblock, 1)
+        try fixture.upgrade(
+            from: 6, changing: "INSERT INTO late_card(subject, record, matter) VALUES(\(subject.number), 99, 1)")
+        try register("W2")
+        #expect(try late().isEmpty)
     }
 
     @Test func aRecordIsLateOnceALateCardIsJoinedToIt() throws {

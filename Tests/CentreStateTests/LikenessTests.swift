@@ -187,7 +187,7 @@ struct LikenessTests {
         try missing("M2")
         try pass(days: 11)
         try corpse("U2")
-        let other = try CentreFixture(at: nil)
+        let other = try CentreFixture(isStarted: false)
         try other.replay(fixture.history, inGroupsOf: 50, reopening: false)
         let here = try fixture.store.check.stateDigests().tables.map { "\($0.name) \($0.digest)" }
         let there = try other.store.check.stateDigests().tables.map { "\($0.name) \($0.digest)" }

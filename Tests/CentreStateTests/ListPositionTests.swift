@@ -21,8 +21,8 @@ struct ListPositionTests {
         let list: Field
         let opening: LogAddress
 
-        init(_ suspects: [Suspect], at level: Level = .fifth) throws {
-            fixture = try CentreFixture(at: level)
+        init(_ suspects: [Suspect]) throws {
+            fixture = try CentreFixture()
             almaty = try fixture.seat("KZ-75")
             list = try #require(almaty.kind("CR-3").field(path: "per_person"))
             var named: Set<String> = []
@@ -122,9 +122,9 @@ struct ListPositionTests {
         try one.expectStates(["SUSP", "TERM"])
     }
 
-    @Test(arguments: [Level.fourth, .fifth], 0..<3)
-    func aDestructionSparesTheNeighbourWhoHasThePlaceInACopyOfTheCard(level: Level, copy: Int) throws {
-        let one = try Case([Self.tried, Self.freed], at: level)
+    @Test(arguments: 0..<3)
+    func aDestructionSparesTheNeighbourWhoHasThePlaceInACopyOfTheCard(copy: Int) throws {
+        let one = try Case([Self.tried, Self.freed])
         try one.repeatDecision(about: [[Self.freed, Self.tried], [Self.freed], [Self.tried, Self.freed]][copy])
         // The free text of a card belongs to all its persons.
         func spared() throws -> [PersonalAct.Part] {
@@ -148,21 +148,5 @@ struct ListPositionTests {
         #expect(try one.fixture.store.subjects.find(.iin(Self.tried.iin)).isEmpty)
         #expect(try one.states(of: Self.freed) == ["TERM"])
         try one.expectStates(["SUSP", "TERM"])
-    }
-
-    @Test func theRaiseGivesLivingPersonsTheirOwnDecisionsBack() throws {
-        let moved = try Case([Self.tried, Self.freed], at: .fourth)
-        try moved.destroy(Self.freed)
-        try moved.replaceFirst(by: nil)
-        let twice = try Case([Self.tried, Self.tried, Self.freed], at: .fourth)
-        try twice.destroy(Self.tried)
-        func states() throws -> [String] { try moved.states(of: Self.tried) + twice.states(of: Self.freed) }
-        #expect(try states() == ["TERM", "SUSP"], "voters of release 4 store these rows")
-        for one in [moved, twice] {
-            try one.fixture.raise(to: .fifth)
-            try one.fixture.finishDeferredWork()
-            #expect(try one.fixture.store.check.accounts().differences == [])
-        }
-        #expect(try states() == ["SUSP", "TERM"])
     }
 }

@@ -292,11 +292,15 @@ struct MatterTests {
         #expect(try centre.findings("R319") == ["R319 D1"])
     }
 
-    @Test func theRaiseToLevel5LetsAStoredDecisionReachItsSuspect() throws {
-        let centre = try StoryCentre(.asWritten, at: .fourth, Self.withoutPapers + [.decision("D1", Self.named)])
-        #expect(try centre.says("1", of: "P1") == "SUSP" && centre.findings("R311") == ["R311 D1"])
-        _ = try centre.fixture.raise()
-        try centre.fixture.finishDeferredWork()
+    /// The stored events are right, and only the entries that follow from them are wrong.
+    @Test func aMigrationLetsAStoredDecisionReachItsSuspect() throws {
+        let centre = try StoryCentre(.asWritten, Self.withoutPapers + [.decision("D1", Self.named)])
+        try centre.upgrade(
+            from: 4,
+            changing: """
+                UPDATE account SET state = 'SUSP', is_ended = 0, ended = NULL WHERE type = '1';
+                DELETE FROM finding WHERE code = 'R306'; DELETE FROM awaited WHERE code = 'R306'
+                """)
         #expect(try centre.says("1", of: "P1") == "TERM" && centre.findings("R311") == [])
         #expect(try centre.says("3", of: "W1") == "WANTED R306 TERM 2025-04-07")
     }

@@ -35,7 +35,7 @@ import Wire
             let confirmed = try #require(try lost.store.records.find(provisional)).confirmed
             numbers = (provisional, ConfirmedNumber(confirmed).text)
             told = [try Self.told(almaty, by: lost), try Self.told(shymkent, by: lost)]
-            after = try CentreFixture(at: nil)
+            after = try CentreFixture(isStarted: false)
             try after.replay(kept, inGroupsOf: 3, reopening: false)
             let recovery = Recovery(
                 generation: 1, number: 68, name: "centre-3", address: "h:1", kept: 9, officer: "operator")
@@ -96,19 +96,19 @@ import Wire
     }
 
     /// - Parameter way: how the centre learns the number: from the report of the failed node, or from the entry. A
-    ///   territory of the release before names only the first address.
-    @Test(arguments: ["report", "entry", "report of an older release"])
+    ///   stored entry can name only the first address.
+    @Test(arguments: ["report", "entry", "report without places"])
     func aMovedDocumentKeepsItsConfirmedNumber(way: String) throws {
         let loss = try Loss()
         #expect(loss.numbers.confirmed == "2026/00000003")
         if way == "entry" { try loss.after.apply([loss.told[1]]) } else { try loss.after.apply(loss.told) }
         let heir = try loss.heir(of: loss.almaty)
         let places = [loss.place(confirmed: way == "entry" ? 3 : nil)]
-        let moved = try loss.move(to: heir, way == "report of an older release" ? [] : places)
+        let moved = try loss.move(to: heir, way == "report without places" ? [] : places)
         try loss.after.apply([loss.shymkentsBatch])
         #expect(try loss.confirmed(moved) == 3)
         #expect(try loss.confirmed(loss.numbers.confirmed) == 3)
-        if way != "report of an older release" {
+        if way != "report without places" {
             let record = try #require(try loss.after.store.records.find(loss.numbers.provisional))
             #expect(record.confirmed.serial == 3)
             #expect(try loss.after.store.records.address(of: loss.numbers.provisional) == heir.last)

@@ -51,7 +51,7 @@ struct NumberTokenTests {
     }
 
     /// Release 3 stored the numbers in clear. A card that arrives during the derivation must find its entry.
-    @Test func aRaiseReplacesTheNumbersAndKeepsTheEntries() throws {
+    @Test func aMigrationReplacesTheNumbersAndKeepsTheEntries() throws {
         let fixture = try CentreFixture()
         let almaty = try fixture.seat("KZ-75")
         func keys() throws -> [String] { try fixture.rows("SELECT scope FROM account WHERE type = '1'").map { $0[0] } }
@@ -59,7 +59,6 @@ struct NumberTokenTests {
         try fixture.send(almaty)
         try fixture.damage("UPDATE account SET scope = '#\(Self.number)' WHERE type = '1'")
         try fixture.rewindToLevelThree()
-        try fixture.raise()
         convict(almaty, in: Self.number)
         try fixture.send(almaty)
         try fixture.finishDeferredWork()
@@ -70,7 +69,7 @@ struct NumberTokenTests {
         #expect(try fixture.store.check.accounts().holds)
     }
 
-    /// Release 3 kept the number of a case as it was written, so the raise moves the entry to another scope.
+    /// Release 3 kept the number of a case as it was written, so a migration moves the entry to another scope.
     @Test(arguments: ["ACCU", "OLD"]) func anEntryThatMovesIsListedOnceAndOnlyWithAnotherState(state: String) throws {
         let fixture = try CentreFixture()
         let almaty = try fixture.seat("KZ-75")
@@ -78,13 +77,12 @@ struct NumberTokenTests {
         try fixture.send(almaty)
         try fixture.damage("UPDATE account SET scope = '#26-7500-0310 00417', state = '\(state)' WHERE type = '1'")
         try fixture.rewindToLevelThree()
-        try fixture.raise()
         try fixture.finishDeferredWork()
         let changes = try fixture.store.accounts.changes(type: "1", limit: 9)
         #expect(changes.map { [$0.former?.state, $0.present?.state] } == (state == "OLD" ? [["OLD", "ACCU"]] : []))
     }
 
-    /// - Parameter isDivided: true if release 4 has raised the level, and has given each later card a new subject.
+    /// - Parameter isDivided: true if release 4 has derived the persons, and has given each later card a new subject.
     @Test(arguments: [false, true], [1, 2])
     func aPersonWhoWasDestroyedAtLevelThreeHasOneEntryAndIsCountedOnce(isDivided: Bool, persons: Int) throws {
         let fixture = try CentreFixture()
@@ -109,14 +107,11 @@ struct NumberTokenTests {
             return try fixture.store.count([plan]).1[0].map(\.value)
         }
         let before = try fixture.store.accounts.list(limit: 99)
-        try fixture.rewindToLevelThree()
-        if isDivided {
-            try fixture.damage("DELETE FROM party WHERE record NOT IN (SELECT MIN(record) FROM party GROUP BY subject)")
-        }
-        try fixture.raise(to: .fourth)
+        let dividing = "DELETE FROM party WHERE record NOT IN (SELECT MIN(record) FROM party GROUP BY subject)"
+        try fixture.rewindToLevelThree(changing: isDivided ? dividing : "")
         try fixture.finishDeferredWork()
-        #expect(try wanted() == [isDivided ? 4 : 3] && states(fixture).count == (isDivided ? 2 : 1))
-        try fixture.raise()
+        #expect(try wanted() == [isDivided ? 4 : 3])
+        try fixture.upgrade(from: 4)
         try fixture.finishDeferredWork()
         #expect(try fixture.store.check.accounts().holds)
         // Nothing tells to which of two persons a card belongs.

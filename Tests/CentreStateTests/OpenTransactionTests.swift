@@ -24,7 +24,7 @@ import Vault
     }
 
     @Test func entriesThatJoinLaterGiveTheSameRowsAndAreSeenOnlyAfterTheCommit() throws {
-        let (first, second) = (try history(), try CentreFixture(at: nil))
+        let (first, second) = (try history(), try CentreFixture(isStarted: false))
         let log = first.history
         var (place, preparer) = (0, try second.store.preparer())
         let applied = try second.store.apply([application(0, of: log, &preparer)]) { () throws(StorageError) in
@@ -41,7 +41,7 @@ import Vault
     }
 
     @Test func aFailureWhileTheNextEntryIsReadUndoesTheWholeTransaction() throws {
-        let (log, fixture) = (try CentreFixture().history, try CentreFixture(at: nil))
+        let (log, fixture) = (try CentreFixture().history, try CentreFixture(isStarted: false))
         var preparer = try fixture.store.preparer()
         #expect(throws: StorageError.self) {
             try fixture.store.apply([application(0, of: log, &preparer)]) { () throws(StorageError) in

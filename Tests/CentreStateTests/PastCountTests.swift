@@ -90,7 +90,7 @@ struct PastCountTests {
             #expect(found.presentAnswers.map(Set.init) == today)
             #expect(found.totalCards > 0 && found.cards.count == min(100, found.totalCards))
         }
-        let other = try CentreFixture(at: nil)
+        let other = try CentreFixture(isStarted: false)
         try other.replay(fixture.history, inGroupsOf: 37, reopening: false)
         let tables = try [fixture, other].map { try $0.store.check.stateDigests().tables.map { "\($0.0) \($0.1)" } }
         #expect(tables[0] == tables[1] && tables[0].contains { $0.hasPrefix("past_fact_") })
@@ -211,38 +211,37 @@ struct PastCountTests {
         }
     }
 
-    @Test func positionsBeforeLevelFiveOrADerivationAndInTheFutureAreRefused() throws {
+    @Test func positionsBeforeTheHistoryOrADerivationAndInTheFutureAreRefused() throws {
         func refusal(at position: UInt64, in fixture: CentreFixture) throws -> PastCount.Refusal? {
             let question = PastCountQuestion(
                 position: position, plans: [Self.searches], figures: [], territory: nil, limit: 1)
             if case .failure(let refusal) = try fixture.store.recount(question) { return refusal }
             return nil
         }
-        let old = try CentreFixture(at: .fourth)
+        let old = try CentreFixture()
         let almaty = try old.seat("KZ-75")
         almaty.register("WN-1", "W1", sender: "KUI", [("doc_date", .day(Day(20_160)))] + person("Ким", "Олег"))
         try old.send(almaty)
         func position() throws -> UInt64 { try old.store.facts.position().index }
-        let below = try position()
-        #expect(try refusal(at: below, in: old) == .noHistory)
-        #expect(try old.rows("SELECT name FROM sqlite_schema WHERE name GLOB 'past*'") == [])
-        try old.raise()
+        let below = try position() - 1
+        #expect(try refusal(at: below, in: old) == nil)
+        try old.upgrade(from: 4)
         try old.finishDeferredWork()
-        let raised = try position()
-        #expect(try refusal(at: raised, in: old) == nil)
+        let migrated = try position()
+        #expect(try refusal(at: migrated, in: old) == nil)
         guard case .tooOld? = try refusal(at: below, in: old) else {
-            Issue.record("a position below level 5 was counted")
+            Issue.record("a position before the history was counted")
             return
         }
-        for future in [raised + 1, .max] { #expect(try refusal(at: future, in: old) == .future(newest: raised)) }
+        for future in [migrated + 1, .max] { #expect(try refusal(at: future, in: old) == .future(newest: migrated)) }
 
         let moving = Decision.Matter.earlierRegister(sender: "KUI", until: Day(year: 2026, month: 1, day: 1))
         try old.own(.control(.decision(TestAuthority.decided(moving))))
         try old.finishDeferredWork()
-        guard case .tooOld(let oldest)? = try refusal(at: raised, in: old) else {
+        guard case .tooOld(let oldest)? = try refusal(at: migrated, in: old) else {
             Issue.record("a position before the derivation was counted")
             return
         }
-        #expect(try oldest > raised && refusal(at: oldest, in: old) == nil)
+        #expect(try oldest > migrated && refusal(at: oldest, in: old) == nil)
     }
 }

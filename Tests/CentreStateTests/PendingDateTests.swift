@@ -53,13 +53,4 @@ struct PendingDateTests {
         try centre.pass(days: 1)
         #expect(try centre.says("3", of: "W1") == "WANTED")
     }
-
-    @Test func aStoredVerdictWaitsForItsDayAfterTheUpgrade() throws {
-        let centre = try StoryCentre(.asWritten, at: .sixth, [.verdict("V1", Self.person, "FINE", on: "2026-03-20")])
-        #expect(try states("1", centre) == ["CONV"])
-        try centre.upgrade()
-        #expect(try states("1", centre) == [])
-        try centre.pass(days: 30)
-        #expect(try states("1", centre) == ["CONV"])
-    }
 }

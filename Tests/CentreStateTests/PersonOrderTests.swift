@@ -52,10 +52,10 @@ struct PersonOrderTests {
 
     /// Delivers the first cards, then the answers, then the other cards with corrections and cancellations.
     ///
-    /// - Parameter isRaisedLate: true for a group that works at level 3 at first. The persons are derived while the
+    /// - Parameter isMigrated: true for a store that release 3 wrote at first. The persons are derived while the
     ///   second part arrives.
     private static func deliver(
-        _ cards: [Card], _ answers: [Answer], _ dice: inout Dice, isRaisedLate: Bool = false
+        _ cards: [Card], _ answers: [Answer], _ dice: inout Dice, isMigrated: Bool = false
     ) throws -> CentreFixture {
         let fixture = try CentreFixture()
         let authors = try territories.map { try fixture.seat($0) }
@@ -84,13 +84,10 @@ struct PersonOrderTests {
             }
             while let left = payloads.indices.filter({ !payloads[$0].isEmpty }).randomElement(using: &dice) {
                 try fixture.apply([payloads[left].removeFirst()])
-                if isRaisedLate, part.lowerBound > 0, dice.below(3) == 0 { try fixture.apply([.own([])]) }
+                if isMigrated, part.lowerBound > 0, dice.below(3) == 0 { try fixture.apply([.own([])]) }
             }
             guard part.lowerBound == 0 else { continue }
-            if isRaisedLate {
-                try fixture.rewindToLevelThree()
-                try fixture.raise()
-            }
+            if isMigrated { try fixture.rewindToLevelThree() }
             for answer in answers {
                 let pair = SubjectBonds.Bond(
                     try fixture.subject(of: "C\(answer.cards.0)"), try fixture.subject(of: "C\(answer.cards.1)"))
@@ -98,7 +95,7 @@ struct PersonOrderTests {
                 _ = try fixture.act(answer.isSame ? .link(pair) : .unlink(pair))
             }
         }
-        if isRaisedLate { try fixture.finishDeferredWork() }
+        if isMigrated { try fixture.finishDeferredWork() }
         return fixture
     }
 
@@ -202,17 +199,17 @@ struct PersonOrderTests {
         #expect(try fixture.persons().count == 1)
     }
 
-    @Test(arguments: Sweep.seeds(2, of: 31...36)) func aRaisedGroupHasThePersonsOfANewOne(seed: UInt64) throws {
+    @Test(arguments: Sweep.seeds(2, of: 31...36)) func aMigratedStoreHasThePersonsOfANewOne(seed: UInt64) throws {
         var dice = Dice(seed: seed)
         let cards = Self.cards(&dice)
         let new = try Self.deliver(cards, [], &dice)
-        let raised = try Self.deliver(cards, [], &dice, isRaisedLate: true)
-        #expect(try raised.persons() == new.persons(), "seed \(seed)")
-        #expect(try raised.accountsOfPersons() == new.accountsOfPersons(), "seed \(seed)")
-        #expect(try raised.store.check.accounts().holds)
-        try raised.reopen(withoutIndex: true)
-        #expect(try raised.store.check.accounts().holds)
-        try Self.replay(raised, inGroupsOf: 1 + dice.below(9), seed)
+        let migrated = try Self.deliver(cards, [], &dice, isMigrated: true)
+        #expect(try migrated.persons() == new.persons(), "seed \(seed)")
+        #expect(try migrated.accountsOfPersons() == new.accountsOfPersons(), "seed \(seed)")
+        #expect(try migrated.store.check.accounts().holds)
+        try migrated.reopen(withoutIndex: true)
+        #expect(try migrated.store.check.accounts().holds)
+        try Self.replay(migrated, inGroupsOf: 1 + dice.below(9), seed)
     }
 
     /// A transaction remembers who is one person, and its later cards can change that.
@@ -225,11 +222,8 @@ struct PersonOrderTests {
 
     /// Applies the log of a centre at another one, and compares all tables.
     private static func replay(_ fixture: CentreFixture, inGroupsOf size: Int, _ seed: UInt64) throws {
-        let other = try CentreFixture(at: nil)
-        let upgrade = fixture.rewoundAfter ?? 0
-        try other.replay(Array(fixture.history[..<upgrade]), inGroupsOf: size, reopening: false)
-        if upgrade > 0 { try other.rewindToLevelThree() }
-        try other.replay(Array(fixture.history[upgrade...]), inGroupsOf: size, reopening: false)
+        let other = try CentreFixture(isStarted: false)
+        try other.replay(fixture, inGroupsOf: size)
         let (own, theirs) = (try fixture.store.check.stateDigests(), try other.store.check.stateDigests())
         for (left, right) in zip(own.tables, theirs.tables) {
             #expect(left.name == right.name && left.digest == right.digest, "\(left.name), seed \(seed)")

@@ -7,7 +7,7 @@ import Storage
 import Testing
 import Wire
 
-/// Persons from level 4 on, from the card to the answer.
+/// Persons, from the card to the answer.
 @Suite(FollowedByFeed()) struct PersonStoreTests {
     static let (one, two) = ("800507100014", "800507100025")
     static let ali = "Дәуренов Алан Бекзатұлы"

@@ -115,7 +115,7 @@ import Wire
         }
         #expect(destroyed > 10, "seed \(seed)")
         #expect(try fixture.store.check.accounts().differences.isEmpty, "seed \(seed)")
-        let other = try CentreFixture(at: nil)
+        let other = try CentreFixture(isStarted: false)
         try other.replay(fixture.history, inGroupsOf: 1 + dice.below(12), reopening: false)
         let kept = try [fixture, other].map { Set(try $0.rows("SELECT * FROM kept_term")) }
         #expect(kept[0].subtracting(kept[1]) == kept[1].subtracting(kept[0]), "seed \(seed)")

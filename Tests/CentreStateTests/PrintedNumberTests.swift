@@ -46,7 +46,7 @@ struct PrintedNumberTests {
         #expect(try fixture.store.check.accounts().differences.isEmpty)
         let wanted = try fixture.store.check.stateDigests()
         for (size, reopens) in [(1, true), (1_000, false)] {
-            let other = try CentreFixture(at: nil)
+            let other = try CentreFixture(isStarted: false)
             try other.replay(fixture.history, inGroupsOf: size, reopening: reopens)
             let found = try other.store.check.stateDigests()
             for (own, theirs) in zip(wanted.tables, found.tables) {

@@ -144,7 +144,7 @@ struct ProceedingStoreTests {
         let wanted = try fixture.store.check.stateDigests()
         #expect(wanted.tables.contains { $0.name == "proceeding" })
         for (group, restarts) in [(1, false), (1000, false), (3, true)] {
-            let other = try CentreFixture(at: nil)
+            let other = try CentreFixture(isStarted: false)
             try other.replay(fixture.history, inGroupsOf: group, reopening: restarts)
             for (own, theirs) in zip(wanted.tables, try other.store.check.stateDigests().tables) {
                 #expect(own.name == theirs.name && own.digest == theirs.digest, "\(own.name), groups of \(group)")

@@ -35,7 +35,7 @@ struct RaftDamageTests {
         try fixture.log.close()
         try fixture.reopen()
         #expect(try fixture.isAsExpected())
-        // Programs before level 4 wrote no tag. The first start after an upgrade must not fail, either.
+        // Releases up to 3 wrote no tag. The first start after an upgrade must not fail, either.
         try FileManager.default.removeItem(atPath: fixture.path + "/tag")
         try fixture.reopen()
         #expect(try fixture.isAsExpected())
@@ -175,7 +175,7 @@ struct RaftDamageTests {
         #expect(try log.entries(from: 2, through: 3).map(\.term) == [3, 4])
     }
 
-    /// Every later program must be able to read this format, and so must programs of levels 1 to 3.
+    /// Every later program must be able to read this format.
     @Test func theFileFormatOfTheLogIsUnchanged() throws {
         let path = try folder(try #require(Hex.decode(Self.released)).prefix(192))
         defer { try? FileManager.default.removeItem(atPath: path) }

@@ -8,14 +8,14 @@ import Wire
 
 @testable import CentreState
 
-/// The fixture starts without an index, as the store of an earlier release does.
+/// Bitmaps of the record list, and their backfill.
 struct RecordTermTests {
     private let fixture: CentreFixture
     private let almaty: TestTerritory
     private let abai: TestTerritory
 
     init() throws {
-        fixture = try CentreFixture(at: .fifth)
+        fixture = try CentreFixture()
         almaty = try fixture.seat("KZ-75")
         abai = try fixture.seat("KZ-10")
     }
@@ -46,7 +46,6 @@ struct RecordTermTests {
 
     @Test func aSearchSkipsOtherDaysSendersAndTerritories() throws {
         let day = Day(milliseconds: CentreFixture.noon).adding(days: -3)
-        try fixture.raise()
         try add(1...62, by: "MVD", to: almaty)
         try add(63...64, by: "COURT", to: almaty)
         abai.stamp = Stamp(milliseconds: day.firstMillisecond)
@@ -60,7 +59,6 @@ struct RecordTermTests {
     }
 
     @Test func aRecordWhoseCancellationArrivedFirstIsFoundUnderItsNewNumber() throws {
-        try fixture.raise()
         almaty.amend(.cancel, "CR-1", record: ("COURT", "21"), "early", [])
         try add(1...20, by: "MVD", to: almaty)
         try add(21...21, by: "COURT", to: almaty)
@@ -70,7 +68,7 @@ struct RecordTermTests {
     @Test func theBackfillHidesNoRecordAndVotersStoreTheSameRows() throws {
         try add(1...1, by: "COURT", to: almaty)
         try add(2...RecordTermIndex.stepRecords + 1, by: "MVD", to: abai)
-        try fixture.raise()
+        try fixture.upgrade(from: 5)
         let during = try fixture.store.records.seek(
             [.sender("NONE")], territory: nil, kind: nil, after: nil, isNewestFirst: false)
         #expect(during?.after == 0)
@@ -79,8 +77,8 @@ struct RecordTermTests {
         try fixture.reopen()
         try fixture.finishDeferredWork()
         try expect([.sender("COURT")], reads: ["1", "5000", "5001"])
-        let voter = try CentreFixture(at: nil)
-        try voter.replay(fixture.history, inGroupsOf: 3, reopening: false)
+        let voter = try CentreFixture(isStarted: false)
+        try voter.replay(fixture, inGroupsOf: 3)
         let (own, theirs) = (try fixture.store.check.stateDigests(), try voter.store.check.stateDigests())
         #expect(own.tables.map(\.digest) == theirs.tables.map(\.digest))
     }
@@ -94,7 +92,7 @@ struct RecordTermTests {
             try fixture.store.doubts.list(FindingFilter(body: "COURT", code: "D007"), isOfDamage: false).map(\.body)
         }
         #expect(try senders() == ["COURT"])
-        try fixture.raise()
+        try fixture.upgrade(from: 5)
         #expect(try senders() == ["COURT"])
         try fixture.finishDeferredWork()
         // Without its facts, a scan would have to decode the corrupt card.

@@ -79,12 +79,12 @@ struct RegisterCostTests {
     }
 
     @Test func aTerritorysListIsCompleteDuringTheBackfill() throws {
-        let fixture = try CentreFixture(at: .fifth)
+        let fixture = try CentreFixture()
         let (almaty, abai) = (try fixture.seat("KZ-75"), try fixture.seat("KZ-10"))
         try want(["W1"], at: almaty, fixture)
         try want(["W2"], at: abai, fixture)
         try add(1...2_500, Self.ended, to: fixture)
-        try fixture.raise()
+        try fixture.upgrade(from: 5)
         try want(["0"], at: abai, fixture)
         for isComplete in [false, false, true] {
             #expect(try fixture.store.file.read(AccountTerritoryIndex.isComplete) == isComplete)

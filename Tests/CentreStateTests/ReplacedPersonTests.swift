@@ -6,8 +6,7 @@ import Storage
 import Testing
 import Wire
 
-/// Tests that the number of an account entry never passes to somebody else when a card is corrected to another person
-/// (level 4).
+/// Tests that the number of an account entry never passes to somebody else when a card is corrected to somebody else.
 @Suite(FollowedByFeed()) struct ReplacedPersonTests {
     private let fixture: CentreFixture
     private let almaty: TestTerritory

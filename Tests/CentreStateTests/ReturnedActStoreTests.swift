@@ -72,7 +72,7 @@ import Wire
         let subject = try #require(try lost.store.subjects.find(.iin("850707100017")).first)
         let parts = try lost.parts(of: subject)
 
-        let after = try CentreFixture(at: nil)
+        let after = try CentreFixture(isStarted: false)
         try after.replay(kept, inGroupsOf: 3, reopening: false)
         try after.own(
             .control(

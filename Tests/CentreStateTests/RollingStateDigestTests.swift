@@ -33,7 +33,7 @@ import Wire
 
     /// - Returns: a voter with the same log, and the number of entries that it has applied.
     private func voter(inGroupsOf size: Int) throws -> (CentreFixture, applied: Int) {
-        let voter = try CentreFixture(at: nil)
+        let voter = try CentreFixture(isStarted: false)
         try voter.replay(first.history, inGroupsOf: size, reopening: false)
         return (voter, first.history.count)
     }

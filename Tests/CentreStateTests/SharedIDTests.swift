@@ -88,7 +88,7 @@ import Wire
     private func expectEqualRowsElsewhere() throws {
         let wanted = try fixture.store.check.stateDigests()
         for (size, reopens) in [(1, true), (1_000, false)] {
-            let other = try CentreFixture(at: nil)
+            let other = try CentreFixture(isStarted: false)
             try other.replay(fixture.history, inGroupsOf: size, reopening: reopens)
             let found = try other.store.check.stateDigests()
             for (own, theirs) in zip(wanted.tables, found.tables) {
@@ -473,7 +473,6 @@ import Wire
             SELECT record, at, 'V004', 1, 'doc_id', '', 0, 'MVD' FROM amendment ORDER BY record LIMIT 1
             """)
         try fixture.rewindToLevelThree()
-        try fixture.raise()
         try fixture.finishDeferredWork()
         #expect(try fixture.store.findings.list(FindingFilter(code: "D009")).count == 1)
         // The record stays as it is, and both territories go on with it.

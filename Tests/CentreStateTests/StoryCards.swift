@@ -81,8 +81,8 @@ final class StoryCentre {
     let almaty: TestTerritory
     private var sent: [String: (card: StoryCard, at: LogAddress)] = [:]
 
-    init(_ order: Order = .asWritten, at level: Level = .newest, _ cards: [StoryCard]) throws {
-        fixture = try CentreFixture(at: level)
+    init(_ order: Order = .asWritten, _ cards: [StoryCard]) throws {
+        fixture = try CentreFixture()
         almaty = try fixture.seat("KZ-75")
         let places =
             switch order {
@@ -125,8 +125,9 @@ final class StoryCentre {
         try fixture.send(almaty)
     }
 
-    func upgrade() throws {
-        _ = try fixture.raise()
+    /// Opens the store as one of an older release, and derives all cards again.
+    func upgrade(from release: Int, changing sql: String = "") throws {
+        try fixture.upgrade(from: release, changing: sql)
         try fixture.finishDeferredWork()
     }
 

@@ -177,7 +177,7 @@ import Wire
     }
 
     /// Releases before 3.0.0 left these findings open.
-    @Test func aRaiseWithdrawsFindingsWhoseDoubtHasEnded() throws {
+    @Test func aMigrationWithdrawsFindingsWhoseDoubtHasEnded() throws {
         try suspect("P1", iin: "850707100017", "Абенова")
         try suspect("P2", iin: "850707100017", "Ким", "Ольга", birth: "1990-01-01")
         try suspect("P3", iin: "850707400010", "Абенова")
@@ -193,7 +193,6 @@ import Wire
         try fixture.damage("UPDATE finding SET withdrawn = NULL")
         #expect(try open() == ["V109", "V110", "V110"])
         try fixture.rewindToLevelThree()
-        try fixture.raise()
         try fixture.finishDeferredWork()
         #expect(try open() == ["V110"])
         #expect(try act(.link(waiting("V110"))) == .recorded)

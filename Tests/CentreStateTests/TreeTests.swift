@@ -14,13 +14,14 @@ struct TreeTests {
     private let shymkent: TestTerritory
 
     init() throws {
-        fixture = try CentreFixture(at: nil)
+        fixture = try CentreFixture(isStarted: false)
         almaty = try fixture.seat("KZ-75")
         shymkent = try fixture.seat("KZ-79")
     }
 
+    /// Opens the store as one of the first release, which had no tree.
     private func beginTree() throws {
-        try fixture.raise()
+        try fixture.upgrade(from: 1)
     }
 
     /// Lets both territories and the centre write `count` entries each, in batches of several.
@@ -43,7 +44,6 @@ struct TreeTests {
 
     @Test func everyEntryIsProvenInEveryLaterTree() throws {
         try write(2)
-        #expect(try fixture.store.tree.present() == nil, "earlier levels have no tree")
         try beginTree()
         try write(4)
         let first = try present()
@@ -66,6 +66,17 @@ struct TreeTests {
         #expect(try fixture.store.tree.root(of: first.size) == first.root)
     }
 
+    @Test func everyEntryOfANewStoreHasALeafOfItsOwn() throws {
+        try write(5)
+        let size = try present().size
+        for author in [AuthorNumber.centre, almaty.author] {
+            for index in 1...6 as ClosedRange<UInt64> {
+                let proof = try fixture.store.tree.proof(of: LogAddress(author: author, index: index), in: size)
+                #expect(proof?.leaf.index == index)
+            }
+        }
+    }
+
     @Test func entriesFromBeforeTheTreeAreCoveredAsAWhole() throws {
         try write(5)
         try beginTree()
@@ -85,15 +96,13 @@ struct TreeTests {
     }
 
     @Test func votersWithOtherTransactionsHaveTheSameTree() throws {
-        try write(3)
-        try beginTree()
-        try write(90)
+        try write(93)
         let wanted = try fixture.store.check.stateDigests().tables.filter {
             ["leaf", "tile", "chain"].contains($0.name)
         }
         #expect(wanted.count == 3)
         for (group, restarts) in [(1, false), (7, true), (1_000, false)] {
-            let other = try CentreFixture(at: nil)
+            let other = try CentreFixture(isStarted: false)
             try other.replay(fixture.history, inGroupsOf: group, reopening: restarts)
             let found = try other.store.check.stateDigests().tables
             for (name, digest) in wanted {
@@ -104,7 +113,6 @@ struct TreeTests {
 
     /// Rewrites an entry in a copy of the store, with all digests and hashes that depend on it.
     @Test func aRewrittenLogDoesNotContinueAnEarlierHead() throws {
-        try beginTree()
         try write(10)
         let kept = try present()
         try write(10)
@@ -141,7 +149,6 @@ struct TreeTests {
     }
 
     @Test func aChangedEntryHasNoProof() throws {
-        try beginTree()
         try write(10)
         let size = try present().size
         let at = LogAddress(author: almaty.author, index: 5)
@@ -153,7 +160,6 @@ struct TreeTests {
     }
 
     @Test func onlyAnswersToASignedHeadAreListed() throws {
-        try beginTree()
         try write(2)
         let size = try present().size
         func answer(_ action: String, _ position: UInt64) {
@@ -175,7 +181,6 @@ struct TreeTests {
     }
 
     @Test func aHeadThatTheCentreSignedTwiceHasNoAnswerOfTheCentre() throws {
-        try beginTree()
         try write(2)
         let size = try present().size
         for _ in 0..<2 { try look(TreeHeadAction.signed, position: size) }

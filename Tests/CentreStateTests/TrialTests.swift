@@ -12,9 +12,9 @@ import Wire
 
 /// Acts that cannot be applied, and the names of tables that once caused this.
 @Suite struct TrialTests {
-    /// Returns the decision on an edition of a level, with copies of CR-1 under these codes.
-    private static func enacting(_ codes: [String], at level: Int, on day: Day) throws -> ControlEntry {
-        var source = try #require(ReleasedLaw.sources(at: level).last)
+    /// Returns the decision on an edition with copies of CR-1 under these codes.
+    private static func enacting(_ codes: [String], on day: Day) throws -> ControlEntry {
+        var source = try #require(ReleasedLaw.sources(at: 5).last)
         let card = String(decoding: try #require(source.files["CR-1.json"]), as: UTF8.self)
         for (place, code) in codes.enumerated() {
             let copy = card.replacing("\"code\":\"CR-1\"", with: "\"code\":\"\(code)\"", maxReplacements: 1)
@@ -53,14 +53,14 @@ import Wire
     }
 
     @Test func aTrialFindsTheErrorOfAnEditionAndLeavesNoTrace() throws {
-        let fixture = try CentreFixture(at: .fourth)
+        let fixture = try CentreFixture()
         try register(["CR-1"], at: "KZ-75", in: fixture)
         let before = try contents(of: fixture)
-        let colliding = try Self.enacting(["CR-1-LATE"], at: 4, on: Self.future)
-        #expect(try failure(of: colliding, in: fixture) == "there is already an index named fact_cr_1_late")
-        let twin = try Self.enacting(["cr-1"], at: 4, on: Self.past)
-        #expect(try failure(of: twin, in: fixture)?.contains("next_fact_cr_1 already exists") == true)
-        let sound = try Self.enacting(["ZZ-1"], at: 4, on: Self.past)
+        let sound = try Self.enacting(["ZZ-1"], on: Self.past)
+        // The decision is stored after the tables of its edition are made.
+        try fixture.damage("CREATE TRIGGER fault BEFORE INSERT ON decision BEGIN SELECT RAISE(ABORT, 'planted'); END")
+        #expect(try failure(of: sound, in: fixture) == "planted")
+        try fixture.damage("DROP TRIGGER fault")
         #expect(try failure(of: sound, in: fixture) == nil)
         #expect(try contents(of: fixture) == before)
         #expect(fixture.store.catalogue.editions.count == 1)
@@ -78,7 +78,7 @@ import Wire
         let token = ControlEntry.tokenIssued(hash: [1], role: "territory", territory: "KZ-75", expires: 1, officer: "a")
         for act in [sender, token] { #expect(try failure(of: act, in: fixture) == "planted") }
         let named = StorageError.cannotApply(
-            entry: 3, what: "decision 17-o by operator: sender.registered", reason: "planted")
+            entry: 2, what: "decision 17-o by operator: sender.registered", reason: "planted")
         #expect(throws: named) { try fixture.own(.control(sender)) }
     }
 
@@ -86,7 +86,7 @@ import Wire
         let codes = ["CR-1-LATE", "CR-1-DAY", "CR-1-12", "cr-1", "CR_1", "next_fact", "ZZ", "ZZ-1", "КР-1", "a b'("]
         let fixture = try CentreFixture()
         try register(["CR-1"], at: "KZ-75", in: fixture)
-        let outcome = try fixture.own(.control(try Self.enacting(codes, at: 5, on: Self.past)))
+        let outcome = try fixture.own(.control(try Self.enacting(codes, on: Self.past)))
         guard case .recorded = outcome else { throw EditionRefused(outcome: outcome) }
         try register(codes, at: "KZ-71", in: fixture)
         try fixture.finishDeferredWork()
@@ -96,14 +96,21 @@ import Wire
         #expect(fixture.store.tables["CR-1-LATE"]?.feedName == "fact_cr_1_late")
     }
 
-    /// Below level 5, `cr-1` shares the table of `CR-1`.
-    @Test func aRaiseMovesTheFactsOfUnusualCodes() throws {
+    /// In a store of release 4, `cr-1` shares the table of `CR-1`.
+    @Test func aMigrationMovesTheFactsOfUnusualCodes() throws {
         let codes = ["CR-1", "cr-1", "ZZ"]
-        let fixture = try CentreFixture(at: .fourth)
-        try fixture.own(.control(try Self.enacting(["cr-1", "ZZ"], at: 4, on: Self.future)))
+        let fixture = try CentreFixture()
+        try fixture.own(.control(try Self.enacting(["cr-1", "ZZ"], on: Self.future)))
         try register(codes, at: "KZ-75", in: fixture)
-        #expect(try facts(of: "CR-1", in: fixture).count == 2)
-        try fixture.raise()
+        let (twin, other) = try (#require(fixture.store.tables["cr-1"]).name, #require(fixture.store.tables["ZZ"]).name)
+        let columns = try fixture.rows("SELECT name FROM pragma_table_info('\(twin)')").map { "\"\($0[0])\"" }
+        let list = columns.joined(separator: ", ")
+        try fixture.upgrade(
+            from: 4,
+            changing: """
+                INSERT INTO fact_cr_1(\(list)) SELECT \(list) FROM \(twin); DROP TABLE \(twin);
+                ALTER TABLE \(other) RENAME TO fact_zz
+                """)
         for isDerived in [false, true] {
             if isDerived { try fixture.finishDeferredWork() }
             for (place, code) in codes.enumerated() {
@@ -115,11 +122,16 @@ import Wire
 
     /// A read is answered at its commit, so its entry must outlive a decision in the same proposal.
     @Test func anEntryThatIsLeftOutKeepsItsReadsAndTheEntriesAfterIt() throws {
-        let fixture = try CentreFixture(at: nil)
+        let fixture = try CentreFixture(isStarted: false)
+        try fixture.damage(
+            """
+            CREATE TRIGGER fault BEFORE INSERT ON decision
+            WHEN EXISTS(SELECT 1 FROM sqlite_schema WHERE name = 'fact_zz_1') BEGIN SELECT RAISE(ABORT, 'planted'); END
+            """)
         let read = AccessEntry(officer: "clerk", action: "person.find", subjects: [7], position: 1, block: nil)
         let proposals: [[Entry.Body]] = [
-            [.control(.levelRaised(LevelRaise(level: 4, software: "test")))],
-            [.access(read), .control(try Self.enacting(["CR-1-LATE"], at: 4, on: Self.future))],
+            [.control(.started(nonceSalt: 1, software: "test"))],
+            [.access(read), .control(try Self.enacting(["ZZ-1"], on: Self.future))],
             [.control(.decision(TestAuthority.decided(TestAuthority.registered("MVD"))))],
         ]
         let first = fixture.log.stored(applied: 0).last.next
@@ -147,7 +159,7 @@ import Wire
         try fixture.store.applyNextEntries(of: fixture.log)
         #expect(
             try fixture.rows("SELECT action FROM journal ORDER BY at").map { $0[0] }
-                == ["level.raised", "person.find", "member.entry-left-out", "sender.registered"])
+                == ["node.started", "person.find", "member.entry-left-out", "sender.registered"])
     }
 
     private struct EditionRefused: Error {

@@ -102,7 +102,7 @@ struct UnreadRecordTests {
         keys.lack([1])
         try Self.searchBegins(at: almaty, in: fixture)
         try leaderStarts()
-        let other = try CentreFixture(at: nil, opening: keys)
+        let other = try CentreFixture(isStarted: false, opening: keys)
         try other.replay(fixture.history, inGroupsOf: 3, reopening: true)
         let digests = try [fixture, other].map { try $0.store.check.stateDigests().tables.map(\.digest) }
         #expect(digests[0] == digests[1])
@@ -137,25 +137,17 @@ struct UnreadRecordTests {
         #expect(try fixture.rows("SELECT 1 FROM account WHERE state = 'CANCELLED'").count == 1)
     }
 
-    @Test func belowTheFifthLevelTheCardIsNamedWithoutARow() throws {
-        let old = try CentreFixture(at: .fourth, opening: keys)
-        keys.lack([1])
-        try Self.searchBegins(at: try old.seat("KZ-75"), in: old)
-        #expect(try old.store.unread.count() == 1)
-        #expect(try old.rows("SELECT 1 FROM due WHERE code = 'unread'") == [])
-    }
-
     /// Release 4 stored such rows when its preparer had a wrong salt.
     @Test(arguments: [allSlots, [1], [SealedBlock.numbersSlot]])
-    func theRaiseRepairsACardThatWasAppliedWithoutItsBlocks(missing: Set<UInt16>) throws {
-        let old = try CentreFixture(at: .fourth, opening: keys)
+    func aMigrationRepairsACardThatWasAppliedWithoutItsBlocks(missing: Set<UInt16>) throws {
+        let old = try CentreFixture(opening: keys)
         keys.lack(missing)
         try Self.searchBegins(at: try old.seat("KZ-75"), in: old)
         keys.lack([])
         try old.reopen()
         #expect(try old.store.check.accounts().differences != [])
 
-        try old.raise(to: .fifth)
+        try old.upgrade(from: 4, changing: "DELETE FROM due WHERE code = 'unread'")
         try old.finishDeferredWork()
         #expect(try old.store.subjects.find(.iin(Self.iin)).flatMap(\.accounts).map(\.state) == ["WANTED"])
         #expect(try old.rows("SELECT 1 FROM account WHERE type = '3'").count == 1)

@@ -187,14 +187,13 @@ struct WantedPersonTests {
         #expect(try fixture.store.check.accounts().holds)
     }
 
-    @Test func theRaiseFindsPassportNamesOnCardsFromBefore() throws {
-        let former = try CentreFixture(at: .fourth)
+    @Test func aMigrationFindsPassportNamesOnCardsFromBefore() throws {
+        let former = try CentreFixture()
         let territory = try former.seat("KZ-75")
         territory.register("WN-1", "W1", Self.search(StatedPerson("Чжан Цян"), Self.passport("ZHANG", "QIANG")))
         try former.send(territory)
-        #expect(try former.rows("SELECT COUNT(*) FROM subject") == [["1"]], "as the release of level 4 has it")
         let subject = try former.subject(of: "W1")
-        try former.raise()
+        try former.upgrade(from: 4, changing: "DELETE FROM document_name")
         try former.finishDeferredWork()
         let found = try former.store.subjects.find(Self.question(StatedPerson("ZHANG QIANG")))
         #expect(found.map(\.number) == [subject] && found.map(\.hasOpenSearch) == [true])

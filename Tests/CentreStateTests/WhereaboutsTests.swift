@@ -158,12 +158,16 @@ struct WhereaboutsTests {
 
     // MARK: Upgrade
 
-    @Test func theRaiseToLevel5WithdrawsTheRemarkOfTheReleasedLaw() throws {
+    @Test func aMigrationWithdrawsARemarkThatNoTestGivesAnyMore() throws {
         let held = StoryCard.custody("P2", Self.man, ["detained_to": "2025-06-05"])
-        let centre = try StoryCentre(.asWritten, at: .fourth, Self.wanted + [held])
-        #expect(try centre.findings("R306", "V405") == ["R306 W1", "V405 W1"])
-        _ = try centre.fixture.raise()
-        try centre.fixture.finishDeferredWork()
+        let centre = try StoryCentre(.asWritten, Self.wanted + [held])
+        try centre.fixture.edit(
+            """
+            INSERT INTO finding(record, at, code, severity, path, other, raised, body)
+            SELECT at, at, 'R306', 1, 'former', '', 0, 'MVD' FROM record WHERE kind = 'WN-1'
+            """)
+        #expect(try centre.findings("R306") == ["R306 W1"])
+        try centre.upgrade(from: 4)
         #expect(try centre.findings("R306", "R307", "V405") == [])
     }
 }

@@ -7,8 +7,8 @@ import Storage
 import Testing
 import Wire
 
-/// A group that found persons by the rules of level 3, and is upgraded.
-struct PersonRaiseTests {
+/// Migration of a store whose persons release 3 has found.
+struct PersonMigrationTests {
     private static let (one, two) = ("800507100014", "800507100025")
     private static let ali = "Дәуренов Алан Бекзатұлы"
 
@@ -28,19 +28,13 @@ struct PersonRaiseTests {
 
     private func find(_ iin: String) throws -> [StoredSubject] { try fixture.store.subjects.find(.iin(iin)) }
 
-    /// Upgrades the store and lets the first leader raise the level.
-    private func upgrade(joining joined: [[String]] = []) throws {
+    private func migrate(joining joined: [[String]] = []) throws {
         try fixture.rewindToLevelThree(joining: joined)
-        try fixture.raise()
-    }
-
-    private func raise(joining joined: [[String]] = []) throws {
-        try upgrade(joining: joined)
         try fixture.finishDeferredWork()
         #expect(try fixture.store.check.accounts().holds)
     }
 
-    /// Below level 4, a name and "1 January" are enough to join three men.
+    /// For release 3, a name and "1 January" were enough to join three men.
     @Test func personsWhoFallApartAreListedOnce() throws {
         for (document, paper, country) in [("W1", "P1234567", "AF"), ("W2", "K7654321", "IR"), ("W3", "N11", "TJ")] {
             try want(document, StatedPerson("Ахмади Мохаммад", birth: "1890-01-01", paper: paper, country: country))
@@ -48,7 +42,7 @@ struct PersonRaiseTests {
         try want("W4", StatedPerson(Self.ali, iin: Self.one))
         let former = try fixture.subject(of: "W1")
         try look(at: former)
-        try raise(joining: [["W1", "W2", "W3"]])
+        try migrate(joining: [["W1", "W2", "W3"]])
         let subjects = try ["W1", "W2", "W3"].map { try fixture.subject(of: $0) }
         #expect(subjects[0] == former && Set(subjects).count == 3)
         let pairs = subjects.dropFirst().map { SubjectBonds.Bond(former, $0) }
@@ -81,7 +75,7 @@ struct PersonRaiseTests {
         }
         let former = try (0...1).map { try fixture.subject(of: "W\($0)-AF") }
         try look(at: former[1], action: "person.disclose")
-        try raise(joining: [["W0-AF", "W0-IR"], ["W1-AF", "W1-IR"]])
+        try migrate(joining: [["W0-AF", "W0-IR"], ["W1-AF", "W1-IR"]])
         #expect(try fixture.store.subjects.divided(limit: 9).map(\.pair.first) == [former[1], former[0]])
     }
 
@@ -103,7 +97,7 @@ struct PersonRaiseTests {
         )
         #expect(try fixture.act(.link(same)) == .recorded)
         #expect(try fixture.act(.unlink(different)) == .recorded)
-        try raise()
+        try migrate()
         #expect(try find(Self.one).map(\.bonds) == [[same]])
         #expect(try find(Self.one).map(\.records.count) == [2])
         #expect(try fixture.store.subjects.conflictList(limit: 9).pairs.isEmpty)
@@ -113,7 +107,7 @@ struct PersonRaiseTests {
     }
 
     /// Nothing is left of the person of the first matter. That of the second one is still known.
-    @Test func aPersonWhoWasBlockedBeforeTheRaiseIsRecognisedOnANewCard() throws {
+    @Test func aPersonWhoWasBlockedBeforeTheMigrationIsRecognisedOnANewCard() throws {
         try want("W1", StatedPerson("Ким Олег Иванович", iin: Self.two))
         try want("W2", StatedPerson(Self.ali, iin: Self.one))
         for (matter, iin) in [Self.two, Self.one].enumerated() {
@@ -126,7 +120,7 @@ struct PersonRaiseTests {
                 try fixture.decide(act)
             }
         }
-        try raise()
+        try migrate()
         #expect(try fixture.store.personalData.forgotten() == [1])
         try want("W3", StatedPerson("Ким Олег Иванович", iin: Self.two))
         try want("W4", StatedPerson(Self.ali, iin: Self.one))
@@ -143,9 +137,9 @@ struct PersonRaiseTests {
     }
 
     /// The derivation of a large centre takes hours.
-    @Test func aCardThatArrivesDuringTheRaiseIsLateOnceTheFormerActsAreRead() throws {
+    @Test func aCardThatArrivesDuringTheMigrationIsLateOnceTheFormerActsAreRead() throws {
         try wantAndBlock("W1", StatedPerson(Self.ali, iin: Self.one))
-        try upgrade()
+        try fixture.rewindToLevelThree()
         try want("W2", StatedPerson(Self.ali, iin: Self.one))
         while try fixture.store.derivedPercent() != nil { try fixture.apply([.own([])]) }
         try want("W3", StatedPerson(Self.ali, iin: Self.one))
@@ -159,12 +153,12 @@ struct PersonRaiseTests {
 
     /// - Parameter isDerived: true if the centre has found the person by the new rules before the destruction.
     @Test(arguments: [false, true])
-    func cardsOfAPersonWhoseDataAreDestroyedDuringTheRaiseAreLate(isDerived: Bool) throws {
+    func cardsOfAPersonWhoseDataAreDestroyedDuringTheMigrationAreLate(isDerived: Bool) throws {
         let (ali, kim) = (StatedPerson(Self.ali, iin: Self.one), StatedPerson("Ким Олег Иванович", iin: Self.two))
         try wantAndBlock("W1", ali)
         try want("W2", kim)
         let opening = almaty.last
-        try upgrade()
+        try fixture.rewindToLevelThree()
         if isDerived { try fixture.apply([.own([])]) }
         try want("W3", ali)
         try fixture.decide(PersonalAct(.destroy, number: 1, parts: [], ground: "94-V/24/1/4", day: Day(20_515)))
@@ -178,14 +172,14 @@ struct PersonRaiseTests {
         #expect(try fixture.store.personalData.forgotten().isEmpty)
     }
 
-    @Test func aCardIsLateOnceACorrectionDuringTheRaisePutsABlockedPersonOnIt() throws {
+    @Test func aCardIsLateOnceACorrectionDuringTheMigrationPutsABlockedPersonOnIt() throws {
         let (ali, kim) = (StatedPerson(Self.ali, iin: Self.one), StatedPerson("Ким Олег Иванович", iin: Self.two))
         try wantAndBlock("W1", ali)
         try want("W2", kim)
         let wrong = almaty.last
         try want("W3", ali)
         let left = almaty.last
-        try upgrade()
+        try fixture.rewindToLevelThree()
         almaty.correct("WN-1", "W2", as: "W2-c", at: wrong, from: kim.fields, to: ali.fields)
         let short = StatedPerson("Дәуренов Алан", iin: Self.one)
         almaty.correct("WN-1", "W3", as: "W3-c", at: left, from: ali.fields, to: short.fields)
@@ -202,7 +196,7 @@ struct PersonRaiseTests {
         try want("W3", StatedPerson(Self.ali, birth: nil))
         try want("W4", StatedPerson(Self.ali, iin: Self.one))
         let former = try (1...4).map { try fixture.subject(of: "W\($0)") }
-        try raise()
+        try migrate()
         for (place, number) in former.enumerated() {
             let card = try fixture.number(of: "W\(place + 1)")
             #expect(try fixture.store.subjects.subject(number).records.map(\.confirmed).contains(card))
@@ -213,8 +207,8 @@ struct PersonRaiseTests {
     @Test func nothingAboutPersonsIsAnsweredUntilAllAreDerived() throws {
         try want("W1", StatedPerson(Self.ali, iin: Self.one))
         try fixture.rewindToLevelThree()
-        for isRaised in [false, true] {
-            if isRaised { try fixture.raise() }
+        for isConfirmed in [false, true] {
+            if isConfirmed { try fixture.applyUpgradeEntry() }
             #expect(throws: StorageError.derivingPersons) { try find(Self.one) }
             #expect(throws: StorageError.derivingPersons) { try fixture.store.accounts.list(limit: 9) }
             #expect(throws: StorageError.derivingPersons) { try fixture.store.subjects.conflictList(limit: 9).pairs }
@@ -234,20 +228,16 @@ struct PersonRaiseTests {
         try fixture.rewindToLevelThree()
         #expect(try fixture.act(.link(pair)) == .recorded)
         try want("W3", StatedPerson("Ким Олег Иванович", iin: "800507100036"))
-        // Release 3 gave this number to the person of W3 at another voter.
-        let unknown = SubjectNumber(pair.second.number + 1)
-        #expect(try fixture.act(.link(SubjectBonds.Bond(pair.first, unknown))) == .refused("no-subject"))
-        try fixture.raise()
+        try fixture.applyUpgradeEntry()
         try want("W4", StatedPerson("Омаров Ерлан", iin: "800507100047"))
         try fixture.finishDeferredWork()
         #expect(try find(Self.one).map(\.records.count) == [2])
         #expect(try find("800507100036").map(\.accounts.count) == [1])
-        #expect(try fixture.store.subjects.subject(unknown).records == [], "the number means nobody else")
         #expect(try fixture.store.check.accounts().holds)
     }
 
     /// An official has said that the men of W1 and W2 are one. Then W2 turns out to be about a third man.
-    @Test(arguments: [false, true]) func aCardCorrectedToAnotherManInheritsNoDecision(isRaised: Bool) throws {
+    @Test(arguments: [false, true]) func aCardCorrectedToAnotherManInheritsNoDecision(isConfirmed: Bool) throws {
         let (before, after) = (StatedPerson(Self.ali, iin: Self.two), StatedPerson("Ким Олег", iin: "800507100036"))
         try want("W1", StatedPerson(Self.ali, iin: Self.one))
         try want("W2", before)
@@ -255,35 +245,13 @@ struct PersonRaiseTests {
         let pair = SubjectBonds.Bond(try fixture.subject(of: "W1"), try fixture.subject(of: "W2"))
         #expect(try fixture.act(.link(pair)) == .recorded)
         try fixture.rewindToLevelThree()
-        if isRaised { try fixture.raise() }
+        if isConfirmed { try fixture.applyUpgradeEntry() }
         almaty.correct("WN-1", "W2", as: "W2-c", at: opening, from: before.fields, to: after.fields)
         try fixture.send(almaty)
-        if !isRaised { try fixture.raise() }
+        if !isConfirmed { try fixture.applyUpgradeEntry() }
         try fixture.finishDeferredWork()
         #expect(try find(Self.one).map(\.records.count) == [1])
         #expect(try find("800507100036").map(\.records.count) == [1])
-    }
-
-    /// - Parameter applied: number of the last two batches that each of three voters had applied at the upgrade.
-    @Test(arguments: [[2, 2, 2], [2, 1, 2], [2, 1, 0]])
-    func votersHaveEqualSumsOnlyIfTheyWereUpgradedAtTheSameEntry(applied: [Int]) throws {
-        for number in 0..<3 { try want("W\(number)", StatedPerson("Ким Олег\(number)")) }
-        let log = fixture.history
-        let voters = try applied.map { count in
-            let voter = try CentreFixture(at: nil)
-            let stop = log.count - 2 + count
-            try voter.replay(Array(log[..<stop]), inGroupsOf: 9, reopening: false)
-            try voter.rewindToLevelThree()
-            try voter.replay(Array(log[stop...]), inGroupsOf: 9, reopening: false)
-            try voter.raise()
-            try voter.finishDeferredWork()
-            #expect(voter.store.isUpgraded)
-            #expect(try voter.store.accounts.list(type: "3", limit: 9).count == 3)
-            return voter
-        }
-        for (count, voter) in zip(applied, voters) {
-            #expect((voter.store.sums.last == voters[0].store.sums.last) == (count == applied[0]))
-        }
     }
 
     @Test func aDecisionDuringTheDerivationIsTakenOver() throws {
@@ -291,7 +259,7 @@ struct PersonRaiseTests {
         try want("W1", StatedPerson(Self.ali, iin: Self.one))
         try want("W2", StatedPerson(Self.ali, iin: Self.two))
         let pair = SubjectBonds.Bond(try fixture.subject(of: "W1"), try fixture.subject(of: "W2"))
-        try upgrade()
+        try fixture.rewindToLevelThree()
         #expect(try fixture.act(.part([fixture.number(of: "W1")], of: pair.first, to: nil)) == .refused("deriving"))
         try fixture.apply([.own([])])
         let percent = try #require(try fixture.store.derivedPercent())

@@ -10,12 +10,12 @@ import Uplink
 import Vault
 import Wire
 
-/// The group's level, and entries that cannot be decoded.
-struct LevelTests {
+/// Entries and stores that a program cannot read.
+struct UnreadableEntryTests {
     private let fixture: CentreFixture
 
     init() throws {
-        fixture = try CentreFixture(at: nil)
+        fixture = try CentreFixture(isStarted: false)
     }
 
     /// An access entry with more subjects than the decoder accepts.
@@ -38,7 +38,7 @@ struct LevelTests {
 
     /// Release 0.1.0 skipped such entries. Its log can end with one that a node applies only after the upgrade.
     @Test func inALogOfAnEarlierReleaseAnUnreadableEntryIsSkipped() throws {
-        #expect(fixture.store.levelInForce.current == .oldest)
+        try fixture.own(.control(.started(nonceSalt: 1, software: "esep 0.1.0")))
         let before = try fixture.rows("SELECT last, hex(digest) FROM author")
         let result = try fixture.apply([.own([Self.unreadable(1)])]).entries[0].result
         guard case .own(let outcomes) = result, case .refused("own", _)? = outcomes.first else {
@@ -47,24 +47,19 @@ struct LevelTests {
         }
         #expect(
             try fixture.rows("SELECT last, hex(digest) FROM author") == before, "the chain continues without the entry")
-        #expect(try journal() == [])
+        #expect(try journal() == ["node.started"])
     }
 
     @Test func anUnreadableOwnEntryStopsTheNode() throws {
-        guard case .recorded = try fixture.raise(to: .third) else {
-            Issue.record("the level was not raised")
-            return
-        }
         let applied = try fixture.store.applied()
         let error = #expect(throws: StorageError.self) { try fixture.apply([.own([Self.unreadable(1)])]) }
         #expect(error?.isFatal == true)
         #expect("\(try #require(error))".contains("Install the release that the leader runs"))
         #expect(try fixture.store.applied() == applied, "nothing of it is applied")
-        #expect(try journal() == ["level.raised"])
+        #expect(try journal() == [])
     }
 
     @Test func theMessageAboutAnUnreadableEntryNamesTheProgramOfTheLeader() throws {
-        try fixture.raise()
         for release in ["8.0.0", "9.1.0"] {
             try fixture.own(.control(.started(nonceSalt: 5, software: "esep \(release)")))
         }
@@ -75,7 +70,6 @@ struct LevelTests {
     }
 
     @Test func aTerritorysUnreadableEntryStopsTheNode() throws {
-        try fixture.raise()
         let almaty = try fixture.seat("KZ-75")
         let start = LogChain.genesis(cluster: CentreFixture.cluster, author: almaty.author.number)
         var chain = start
@@ -99,49 +93,17 @@ struct LevelTests {
         #expect(try fixture.rows("SELECT leader FROM applied") == [["\(right)"]])
     }
 
-    @Test func anUnknownLevelStopsTheNodeAndNamesTheRelease() throws {
-        let error = #expect(throws: StorageError.self) { try fixture.raise(to: Level(number: Self.unknown)) }
-        let sentence = "\(try #require(error))"
-        #expect(
-            sentence.contains("works at level \(Self.unknown)")
-                && sentence.contains("Install esep \(Self.unknown).0 or a later release"))
-        #expect(fixture.store.levelInForce.current == .oldest)
-    }
-
     @Test func aStoreOfAnUnknownLevelIsNotOpened() throws {
-        try fixture.raise()
         let error = #expect(throws: StorageError.self) {
             try fixture.reopen {
-                try fixture.damage("INSERT INTO level VALUES(\(Self.unknown), 'esep \(Self.unknown).0', 9)")
+                try fixture.damage(
+                    "INSERT INTO level(number, software, at) VALUES(\(Self.unknown), 'esep \(Self.unknown).0', 9)")
             }
         }
         #expect("\(try #require(error))".contains("Install esep \(Self.unknown).0 or a later release"))
     }
 
-    @Test func theLevelSurvivesARestartAndIsRaisedOnce() throws {
-        try fixture.raise()
-        try fixture.reopen()
-        #expect(fixture.store.levelInForce.current == .newest)
-        guard case .refused("level", _) = try fixture.raise() else {
-            Issue.record("the level was raised twice")
-            return
-        }
-    }
-
-    /// A centre of release 2.0.0 rises in one step.
-    @Test(arguments: [Level.fourth, .fifth, .sixth, .seventh])
-    func aStoreBelowTheOldestLevelRisesInOneStep(level: Level) throws {
-        try fixture.reopen { try fixture.damage("INSERT INTO level VALUES(2, 'esep 2.0.0', 0)") }
-        #expect(fixture.store.levelInForce.current == .oldest)
-        guard case .recorded = try fixture.raise(to: level) else {
-            Issue.record("the level was not raised")
-            return
-        }
-        #expect(fixture.store.levelInForce.current == level)
-    }
-
-    /// A territory of the first release continues to work. The downlink stops before the first item that it cannot
-    /// read.
+    /// An older territory continues to work. The downlink stops before the first item that it cannot read.
     @Test func theDownlinkStopsBeforeAnItemThatAnOlderTerritoryCannotRead() throws {
         let later = EntryCodec.encode(
             Entry(
@@ -155,6 +117,6 @@ struct LevelTests {
             ).encoded()
         }
         #expect(DownlinkItem.readable(items, at: .first) == [items[0]])
-        #expect(DownlinkItem.readable(items, at: .third) == items)
+        #expect(DownlinkItem.readable(items, at: .newest) == items)
     }
 }
