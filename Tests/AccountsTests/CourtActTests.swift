@@ -109,15 +109,6 @@ struct CourtActTests {
         }
     }
 
-    /// Release 3.0.0 leaves such a card to the courts. Its voters must store the same entry.
-    @Test func belowLevelFourACardOfTheInquiryDoesNotEndAConvictionThatACourtSetsAside() throws {
-        let former = Derivation(try ReleasedLaw.catalogue(at: 3))
-        let ended = card("CR-2", "P2", ("doc_date", "2026-02-20"), ("status", "TERM"))
-        let cards = [accused("2026-01-10"), act("A1", "CONV", "2026-02-10"), ended, act("A2", "TERM", "2026-03-05")]
-        let entry = try #require(former.entries(cards, type: "1").first)
-        #expect(entry.state == "ACCU" && !entry.isEnded && !entry.isConflict)
-    }
-
     @Test func aCancelledActDecidesNothing() {
         let cards = [accused("2026-01-10"), act("A1", "ACQ", "2026-02-10"), act("A2", "CONV", "2026-03-05").cancelled]
         #expect(derivation.entries(cards, type: "1").map(\.state) == ["ACQ"])

@@ -149,7 +149,7 @@ struct EndingTests {
         expect([Self.accused, other, Self.decided("TERM-N", "2026-03-05")], ["1": ["ACCU", "TERM-N"]], "two suspects")
     }
 
-    /// Cards from before level 4 can have such texts in place of the number.
+    /// Stored cards can have such texts in place of the number.
     @Test(arguments: ["Б/Н", "НЕТ", "-"])
     func aCaseWithoutANumberEndsOnlyForThoseWhomItsCardNames(text: String) throws {
         func unnumbered(_ card: Card) -> Card {
@@ -163,8 +163,8 @@ struct EndingTests {
         let ended = unnumbered(Self.decided("TERM-R", "2026-03-05", names: false))
         expect(suspects + [ended], ["1": ["ACCU", "ACCU"]], "nobody")
         expect(suspects + [unnumbered(Self.decided("TERM-R", "2026-03-05"))], ["1": ["ACCU", "TERM"]], "one")
-        let former = Derivation(try ReleasedLaw.catalogue(at: 3))
-        #expect(former.entries(suspects + [ended], type: "1").map(\.state) == ["TERM", "TERM"])
+        let unrenewed = Derivation(try ReleasedLaw.catalogue(at: 3))
+        #expect(unrenewed.entries(suspects + [ended], type: "1").map(\.state) == ["ACCU", "ACCU"])
     }
 
     /// The rules R311, R312, R319 and R321 report such cards.

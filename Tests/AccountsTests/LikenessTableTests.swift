@@ -97,7 +97,7 @@ struct LikenessTableTests {
         }
     }
 
-    /// A missing person's card has the age when last seen. From level 3 on, the years since then count.
+    /// A missing person's card has the age when last seen. The years since then count.
     @Test func aPersonMissingForYearsIsOlderWhenFound() throws {
         let rules = try Catalogue.embedded().newest.likeness
         let common: [(String, Value)] = [

@@ -4,7 +4,7 @@ import Testing
 
 /// Compares the generator's story files with the catalogue.
 struct StoryTests {
-    /// The stories contain cards of every level. A run leaves out those that its edition lacks.
+    /// The stories contain cards that an enacted edition can lack. A run leaves out those that its edition lacks.
     private static let catalogue = Result { try Catalogue.embedded() }
 
     /// Returns the story files with a text in one of them replaced.

@@ -1,7 +1,7 @@
 import Law
 import Testing
 
-/// Free texts are sealed from level 5 on, unless the edition names them as clear.
+/// Free texts are sealed unless the edition names them as clear.
 @Suite struct ClearTextTests {
     private static let note = #"{"n":3900,"path":"note","type":"text:200","labels":["Note","Ескертпе","Заметка"]},"#
 
@@ -34,12 +34,11 @@ import Testing
         #expect(defect?.reason.hasPrefix("articles.note of AD-1 is free text") == true)
     }
 
-    @Test func anEditionOfLevel4IsReadAsBeforeAndItsOwnTextsStayClearAtLevel5() throws {
+    @Test func anEditionOfLevel4IsReadAsBeforeAndItsOwnTextsStayClear() throws {
         let source = try Self.source(at: 4, "CR-1.json", after: #""fields":["#, Self.note)
         #expect(try !source.load().kinds.flatMap(\.fields).contains(where: \.isSealedByDefault))
         let (renewed, kept) = source.renewed()
         let edition = try renewed.load()
-        #expect(source.renewed(to: 5).kept == [])
         // Level 5 has added the field to this file, so later levels keep the file as a modification.
         #expect(edition.level == ReleasedLaw.presentLevel && kept == ["clear_texts.json"])
         #expect(Self.placement("CR-1", "note", in: edition) == .clear)

@@ -88,7 +88,7 @@ import Testing
         #expect(found.first?.remedy.hasPrefix("name one that the edition has") == true)
     }
 
-    /// Voters of the first release ignore this member and accept the edition. So all others must accept it, too.
+    /// A stored edition can have this defect, so it must still load.
     @Test mutating func aBrokenJoinOfAFormIsReportedAndTheEditionAccepted() throws {
         let join = #""exists":true,"unless":[{"kind":"#
         try change("forms.json", join + #""CR-3""#, to: join + #""ZZ-3""#)

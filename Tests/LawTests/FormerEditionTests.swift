@@ -25,7 +25,7 @@ import Testing
         edition.accountTypes.first { $0.code == type }?.rules ?? []
     }
 
-    // MARK: From level 4 on
+    // MARK: Renewal
 
     @Test func itTakesThePresentTextAndKeepsWhatTheNationAdded() throws {
         let (renewed, kept) = source.renewed()
@@ -101,40 +101,44 @@ import Testing
                 == ["account type 1 has a change for CT-1 in rules and none in rules_2"])
     }
 
-    // MARK: Below level 4
+    // MARK: Editions of the last release
 
-    /// Accounts on which some matters end in another way than in release 3.0.0.
-    private static let changed: Set = [
-        "1", "2", "4", "6", "6-2", "7", "8", "9", "10-1", "11", "13", "14", "16", "16-1", "16-2", "17",
-    ]
-
-    /// Release 3.0.0 derives the same rows from these rules.
-    @Test(arguments: ReleasedLaw.Beginning.allCases)
-    func mostAccountsOfRelease3FollowTheSameRules(beginning: ReleasedLaw.Beginning) throws {
-        let former = try ReleasedLaw.catalogue(at: 3, of: beginning).newest
-        #expect(former.accountTypes.map(\.code) == base.newest.accountTypes.map(\.code))
-        for (old, new) in zip(former.accountTypes, base.newest.accountTypes) {
-            #expect((old.rules != new.rules) == Self.changed.contains(new.code), "account \(new.code)")
-        }
-        #expect(former.kind("RF-1") == nil || beginning == .later)
-        #expect(former.kind("CT-2") == nil, "a node of release 3.0.0 does not know the card")
-        #expect(former.proceedings.isEmpty == (beginning == .first))
+    /// The missing member must not count as one that the edition's release did not know.
+    @Test mutating func aMemberThatTheNationRemovedDoesNotReturn() throws {
+        source = try #require(ReleasedLaw.sources(at: 7).last)
+        try change("forms.json", #""order_code":"1-М","#, to: "")
+        let renewed = source.renewed().source
+        #expect(renewed.level == ReleasedLaw.presentLevel)
+        #expect(try renewed.load().form("1-M")?.code(in: .ru) == "1-M")
     }
 
-    @Test mutating func belowLevelFourItHasTheAdditionsOfRelease3() throws {
-        let former = try ReleasedLaw.catalogue(at: 3, of: .first)
-        #expect(EditionValidator(source: source, base: former).defects() == [])
-        let completed = former.adding(try source.load()).newest
-        #expect(completed.accountTypes.map(\.rules) == former.newest.accountTypes.map(\.rules))
-        #expect(completed.nationalTests.map(\.code) == former.newest.nationalTests.map(\.code))
-        // A change of the law stays.
-        let rule = #""kind":"CT-1","effect":"open","state":"CONV","if":["#
-        try change("account_types.json", rule + #""all","#, to: rule + #""all",["present","case_no"],"#)
-        let changed = try source.load()
-        #expect(former.adding(changed).newest.accountTypes[0].rules == changed.accountTypes[0].rules)
+    @Test mutating func anEditionOfALaterReleaseIsADefect() throws {
+        source = try #require(EditionSource.embedded().last)
+        source.from = EditionValidatorTests.day
+        let level = ReleasedLaw.presentLevel
+        try change("envelope.json", #""level":\#(level)"#, to: #""level":\#(level + 1)"#)
+        let defects = EditionValidator(source: source, base: base).defects()
+        #expect(defects.map(\.file) == ["envelope.json"] && defects.first?.remedy.hasPrefix("upgrade") == true)
+        // A territory receives such an edition from an upgraded centre.
+        #expect(try source.renewed().source.load().kinds.count == base.newest.kinds.count)
     }
 
-    /// Nodes of release 0.1.0 ignored these members and accepted the edition, so it is in force.
+    // MARK: Editions that keep their text
+
+    @Test func thePresentRulesCheckItsCards() throws {
+        var desk = Desk(catalogue: try ReleasedLaw.catalogue(at: 3))
+        let card = try desk.example("CR-2").setting("case_no", .text("б/н"))
+        #expect(desk.catalogue.newest.isOfEarlierRelease && !base.newest.isOfEarlierRelease)
+        #expect(desk.codes(card).contains("D006 case_no"))
+    }
+
+    @Test func itBorrowsTheNationalTestsThatItsReleaseLacked() throws {
+        let edition = try source.load()
+        #expect(!edition.nationalTests.contains { $0.code == "R301" })
+        #expect(base.adding(edition).newest.nationalTests.contains { $0.code == "R301" })
+    }
+
+    /// A stored edition can have a defect in these members.
     @Test(arguments: [
         (
             "account_types.json", #""rules_2":[\#n  {"kind":"CT-1""#, #""rules_2":[\#n  {"kind":"ZZ-1""#,
@@ -149,9 +153,8 @@ import Testing
         source = try #require(ReleasedLaw.sources(at: 3, of: .first).last)
         source.from = EditionValidatorTests.day
         try change(file, text, to: other)
-        let former = try ReleasedLaw.catalogue(at: 3, of: .first)
-        #expect(EditionValidator(source: source, base: former).defects().map(\.reason) == [reason])
-        #expect(throws: Never.self) { try EditionValidator(source: source, base: former).requireSound() }
-        #expect(former.adding(try source.load()).newest.rule("R301") != nil)
+        let edition = try source.load()
+        #expect(edition.laterDefect?.reason == reason)
+        #expect(base.adding(edition).newest.rule("R301") != nil)
     }
 }

@@ -81,19 +81,14 @@ import Testing
         #expect(defect.file == "CR-1.json" && defect.place.hasSuffix("column \(column)"), "\(defect) and \(place)")
     }
 
-    /// The feed has one name for the first two, and PostgreSQL names an index like the third. Below level 5, the centre
-    /// names indexes like the last two.
-    @Test(arguments: [
-        ("ds-1", 5, true), ("DS-1-PKEY", 5, true), ("CR-1-LATE", 4, true), ("CR-1-DAY", 4, true),
-        ("CR-1-LATE", 5, false),
-    ])
-    func aCodeThatNeedsTheNameOfAnotherTableIsADefect(code: String, level: Int, isDefect: Bool) throws {
-        var source = try #require(ReleasedLaw.sources(at: level).last)
+    /// The feed has one name for the first two, and PostgreSQL names an index like the third.
+    @Test(arguments: [("ds-1", true), ("DS-1-PKEY", true), ("CR-1-LATE", false)])
+    func aCodeThatNeedsTheNameOfAnotherTableIsADefect(code: String, isDefect: Bool) throws {
+        var source = try #require(EditionSource.embedded().last)
         source.from = EditionValidatorTests.day
         let card = String(decoding: try #require(source.files["DS-1.json"]), as: UTF8.self)
         source.files[code + ".json"] = Array(card.replacing("\"DS-1\"", with: "\"\(code)\"", maxReplacements: 1).utf8)
-        let defects = EditionValidator(source: source, base: try ReleasedLaw.catalogue(at: level))
-            .defects()
+        let defects = EditionValidator(source: source, base: try .embedded()).defects()
         let found = defects.filter { $0.reason.contains("need the same name") }
         #expect(found.map(\.file) == (isDefect ? [code + ".json"] : []), "\(defects)")
     }

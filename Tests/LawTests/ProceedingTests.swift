@@ -53,7 +53,6 @@ struct ProceedingTests {
         let kinds = try edition.kindsOfOfficers
         #expect(kinds.isSuperset(of: ["PD-1", "PD-2", "CN-1", "RQ-1", "CR-5", "IN-5"]))
         #expect(kinds.isDisjoint(with: ["CR-1", "CR-4", "IN-1", "IX-1", "IN-6"]))
-        #expect(try ReleasedLaw.catalogue(at: 3).newest.kindsOfOfficers.isEmpty, "figures at level 3 stay")
     }
 
     @Test func aRoleDecidesOnlyInTheProceedingsWithItsSteps() throws {

@@ -43,8 +43,7 @@ import Testing
         #expect(stored?.contains { $0.value == .text(text) } == true)
     }
 
-    /// Voters of two releases must find the same doubts in a stored card.
-    @Test func aStoredWordForAMissingValueIsADoubtFromLevel5On() throws {
+    @Test func aStoredWordForAMissingValueIsADoubt() throws {
         let desk = try Desk()
         let edition = desk.catalogue.newest
         let kind = try #require(edition.kind("FP-1"))
@@ -53,6 +52,6 @@ import Testing
             value.field == name ? FieldValue(field: name, value: .text("undefined")) : value
         }
         let doubts = edition.doubts(about: Values(stored), kind: kind, accounted: Day(20_515))
-        #expect(doubts.contains { $0.code == "D006" } == (edition.level >= 5))
+        #expect(doubts.contains { $0.code == "D006" })
     }
 }

@@ -1,8 +1,8 @@
 import Law
 import Testing
 
-/// The law of earlier levels is that of their releases, byte for byte. Their programs are voters and territories beside
-/// this one.
+/// The text of each earlier level is that of its release, byte for byte. Otherwise a renewal would take an edit of the
+/// built-in law for a change by the nation, and keep the old rule.
 @Suite struct ReleasedLawTests {
     /// FNV-1a over names and contents of the files, in the order of the names.
     private static func sum(of source: EditionSource) -> UInt64 {
@@ -10,7 +10,8 @@ import Testing
             .reduce(0xcbf2_9ce4_8422_2325) { ($0 ^ UInt64($1)) &* 0x100_0000_01b3 }
     }
 
-    /// If this fails, a file of `Editions` has changed, and `Released/7` lacks the released one. Never change a sum.
+    /// If this fails, a file of `Editions` has changed, and `Released/7` lacks the released one: run `ops/fix`. Never
+    /// change a sum.
     @Test func releasedLevelsHaveTheReleasedFiles() {
         #expect(ReleasedLaw.sources(at: 7).map(Self.sum) == [0x28e5_31ba_a310_be55])
         #expect(ReleasedLaw.sources(at: 6).map(Self.sum) == [0x975e_d621_8b51_40fc])
@@ -30,15 +31,13 @@ import Testing
     @Test(arguments: 4..<ReleasedLaw.presentLevel) func storedBlocksOpenAtEveryLevel(level: Int) throws {
         let present = try Catalogue.embedded().newest.kinds[0].dictionary
         #expect(try ReleasedLaw.catalogue(at: level).newest.kinds[0].dictionary == present)
-        #expect(try ReleasedLaw.catalogue(at: level).level == level)
     }
 
     @Test(arguments: 4..<ReleasedLaw.presentLevel)
-    func anEditionOfAnEarlierReleaseTakesThePresentTextOnlyAtThePresentLevel(level: Int) throws {
+    func anEditionOfAnEarlierReleaseTakesThePresentText(level: Int) throws {
         var source = try #require(ReleasedLaw.sources(at: level).last)
         let lists = String(decoding: try #require(source.files["code_lists.json"]), as: UTF8.self)
         source.files["code_lists.json"] = Array(lists.replacing(#""murder""#, with: #""homicide""#).utf8)
-        #expect(source.renewed(to: level).source.files == source.files)
         let (renewed, kept) = source.renewed()
         #expect(kept == ["code_lists.json article CC-99"])
         let (edition, present) = (try renewed.load(), try Catalogue.embedded().newest)

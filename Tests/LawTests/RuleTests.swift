@@ -13,7 +13,7 @@ import Testing
         #expect(codes.contains(blamed), "\(codes)")
     }
 
-    /// Earlier releases accepted placeholders as names.
+    /// Stored cards can have placeholders as names.
     @Test(arguments: [
         ("Отсутствует", true), ("НЕТ", true), ("null", true), ("***", true), ("Ким", false), ("Нетребко", false),
     ])

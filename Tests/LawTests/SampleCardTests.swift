@@ -2,7 +2,7 @@ import Law
 import TestSupport
 import Testing
 
-/// Cards of ordinary people that earlier releases refused, or from which they drew a wrong conclusion.
+/// Cards of ordinary people that a strict rule could refuse or misread.
 @Suite struct SampleCardTests {
     private static func cards(_ name: String) throws -> [JSONValue] {
         try Repository.text(of: "Tests/Samples/\(name).ndjson").split(separator: "\n").map {
@@ -30,8 +30,6 @@ import Testing
         var desk = try Desk()
         #expect(!desk.codes(card).contains(late))
         #expect(desk.codes(card.setting("region", .text("KZ-27"))).contains(late))
-        var former = Desk(catalogue: try ReleasedLaw.catalogue(at: 3))
-        #expect(former.codes(card).contains(late), "groups below level 4 use UTC+5 for all regions")
     }
 
     @Test func aTimeWithoutItsOffsetMeansWhatTheClocksOfItsRegionShowed() throws {
@@ -50,8 +48,6 @@ import Testing
             }
             #expect(document.values == exact.values)
         }
-        var former = Desk(catalogue: try ReleasedLaw.catalogue(at: 3))
-        #expect(former.codes(typed).contains("D002 reported_at"))
     }
 
     /// A correction names no region. An office can correct a record of another region.

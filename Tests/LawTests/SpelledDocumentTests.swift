@@ -225,8 +225,6 @@ import Testing
         let card = try desk.example("CR-2")
         #expect(desk.codes(card.setting("case_no", .text(text))) == ["D006 case_no"])
         #expect(!desk.codes(card.setting("case_no", .text("б/н KZ-75/118"))).contains("D006 case_no"))
-        var former = Desk(catalogue: try ReleasedLaw.catalogue(at: 3))
-        #expect(!former.codes(card.setting("case_no", .text(text))).contains("D006 case_no"))
     }
 
     @Test func aRefusedNumberIsNotReportedAsMissing() throws {

@@ -160,7 +160,7 @@ import Testing
         #expect(terms(meant).contains { askedOddly.contains($0) })
     }
 
-    /// Voters must link the same subjects, so the keys for linking stay those of the first release.
+    /// The centre stores hashes of these keys, so a change needs a migration step.
     @Test func linkingKeepsItsKeys() {
         var party = PartyIdentity(slot: 1, isEntity: false)
         party.name = .init(surname: "Cафронов", name: "Айгүл", patronymic: "")

@@ -6,9 +6,8 @@ import Testing
 
 /// Checks the figures that leave the body.
 struct PublicRuleTests {
-    private static func report(_ key: String, _ rows: [FactRow], under edition: Edition? = nil) throws -> FinishedReport
-    {
-        let edition = try edition ?? PeriodTests.edition.get()
+    private static func report(_ key: String, _ rows: [FactRow]) throws -> FinishedReport {
+        let edition = try PeriodTests.edition.get()
         let counting = try FormCounting(
             form: #require(edition.form(key)), edition: edition, period: #require(ReportPeriod("2026-Q1")))
         let (tables, open) = (FactTables(rows), try PublicCounting(counting))
@@ -78,16 +77,18 @@ struct PublicRuleTests {
 
     @Test(
         arguments: [
-            (",CC-188,CC-99,", ",1,", "ESPGRAVE", "CC-99"), (",CC-188,CC-293,", ",1,2,", "GRAVE", "CC-293"),
-            (",CC-188,CC-293,", ",1,2,", "MEDIUM", "CC-188"), (",CC-188,CC-190,", ",2,", "MEDIUM", "CC-188"),
-            (",CC-188,CC-192,", nil, nil, "CC-192"), (",CC-188,CC-9999,", ",1,", "ESPGRAVE", "CC-9999"),
-        ] as [(String, String?, String?, String)])
-    func atLevel6AnOffenceCountsOnceUnderItsGravestArticle(
-        articles: String, parts: String?, severity: String?, gravest: String
+            (["CC-188", "CC-99"], ["1"], "ESPGRAVE", "CC-99"), (["CC-188", "CC-293"], ["1", "2"], "GRAVE", "CC-293"),
+            (["CC-188", "CC-293"], ["1", "2"], "MEDIUM", "CC-188"), (["CC-188", "CC-190"], ["2"], "MEDIUM", "CC-188"),
+            (["CC-188", "CC-192"], [""], nil, "CC-192"), (["CC-188", "CC-9999"], ["1"], "ESPGRAVE", "CC-9999"),
+        ] as [([String], [String], String?, String)])
+    func anOffenceCountsOnceUnderItsGravestArticle(
+        articles: [String], parts: [String], severity: String?, gravest: String
     ) throws {
-        let texts = ["articles_code": articles, "articles_part": parts, "severity": severity].compactMapValues(\.self)
-        let report = try Self.report(
-            "1-M", Self.cards(1, "CR-1", "KZ-10", texts), under: ReleasedLaw.catalogue(at: 6).newest)
+        func set(_ elements: [String]) -> String { "," + elements.joined(separator: ",") + "," }
+        let pairs = articles.flatMap { article in parts.map { article + "/" + $0 } }
+        var texts = ["articles_code": set(articles), "articles_code_part": set(pairs)]
+        texts["severity"] = severity
+        let report = try Self.report("1-M", Self.cards(1, "CR-1", "KZ-10", texts))
         let own = report.figures.filter { $0.indicator == "1M.01" && $0.cut?.name == "articles.code" }
         #expect(own.map(\.territory) == [nil, "KZ-10"])
         #expect(own.allSatisfy { $0.cut?.code == gravest && $0.unscaled == 1 }, "\(own.map(\.cut?.code))")

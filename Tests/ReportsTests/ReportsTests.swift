@@ -38,8 +38,7 @@ struct PeriodTests {
         #expect(nine.yearBefore.text == "2025-9M" && nine.next.text == "2027-9M")
     }
 
-    /// Voters of the first release know only these spellings for zero reports.
-    @Test func aZeroReportHasOnlyPeriodsThatTheFirstReleaseReads() {
+    @Test func aZeroReportHasOnlyPeriodsInTheirStoredSpelling() {
         #expect(ReportPeriod(ofZeroReport: "2026-9M") == nil && ReportPeriod(ofZeroReport: "2026-3M") == nil)
         #expect(ReportPeriod(ofZeroReport: "2026-Q3")?.text == "2026-Q3")
     }

@@ -150,8 +150,7 @@ private func entry(of subject: SubjectNumber?, events: [AccountEvent], type: Acc
         entry.state = AccountEntry.cancelledState
         entry.isEnded = true
         entry.isConflict = false
-        // Below level 4, a cancelled entry has no day of its end.
-        if type.former == nil { entry.ended = openings.map(\.stamp).max().map { Day(milliseconds: $0.milliseconds) } }
+        entry.ended = openings.map(\.stamp).max().map { Day(milliseconds: $0.milliseconds) }
     }
     return entry
 }

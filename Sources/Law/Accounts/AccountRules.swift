@@ -55,8 +55,7 @@ package struct AccountRules: Sendable {
         /// True if a card that names nobody has a text without a digit, such as `б/н`, in place of a case number. Many
         /// cases have this text, so the card would end those of strangers.
         private func isOfStrangers(_ key: String, _ who: AccountClaim.Who) -> Bool {
-            // Groups below level 4 compare such texts like numbers.
-            who == .everyone && key.hasPrefix("#") && !WrittenNumbers.isNumber(key) && type.former == nil
+            who == .everyone && key.hasPrefix("#") && !WrittenNumbers.isNumber(key)
         }
     }
 

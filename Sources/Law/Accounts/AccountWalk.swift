@@ -16,7 +16,6 @@ struct AccountWalk {
     }
 
     private let type: AccountType
-    private var isFormer: Bool { type.former != nil }
     /// States that only a court act can give. Empty if the entry has no court act.
     private let verdicts: Set<String>
     /// The day of the last court act that set a conviction aside, or ended the case without a verdict.
@@ -25,9 +24,6 @@ struct AccountWalk {
     private(set) var latest: Status?
     private(set) var isConflict = false
     private(set) var history: [AccountEntry.Step] = []
-    private var lastOpening: AccountEvent?
-    /// The opening that is the only reason for the conflict: it was written after the end.
-    private var lateOpening: AccountEvent?
     /// The status before the end of the entry.
     private var before: Status?
     /// True if the ground of the end comes from a card that is older than the court act. A later card replaces it.
@@ -87,7 +83,7 @@ struct AccountWalk {
         self.isGroundAssumed = isGroundAssumed
         if event.effect == .resume {
             latest = before ?? Status(state: event.state, rank: type.rank(of: event.state))
-            (isConflict, lateOpening, lastOpening) = (false, nil, event.act == nil ? event : nil)
+            isConflict = false
         } else if event.act != nil {
             decide(event)
         } else if let end = latest?.end {
@@ -151,7 +147,7 @@ struct AccountWalk {
         latest = Status(
             state: event.state, rank: type.rank(of: event.state), end: isEnd ? event : nil,
             until: event.lastDay(ofTermFrom: began), began: began, sentence: sentence)
-        (isConflict, lateOpening, lastOpening) = (false, nil, nil)
+        isConflict = false
         let act = event.act ?? event.day
         // A court can also add a ban long after the release. Such a release leaves the person in the same state.
         let releases = early.filter { $0.state == event.state || $0.day.adding(months: Self.appealMonths) >= act }
@@ -166,15 +162,6 @@ struct AccountWalk {
         let rank = max(latest?.rank ?? .min, type.rank(of: event.state))
         let until = isEnd ? latest?.until : [latest?.until, event.until].compactMap { $0 }.max()
         latest = Status(state: event.state, rank: rank, end: isEnd ? event : nil, until: until)
-        if isEnd {
-            // Below level 4, an opening that was written after the end is a conflict, whatever its own day.
-            if isFormer, let lastOpening, lastOpening.stamp > event.stamp, event.effect != .leave {
-                lateOpening = isConflict ? nil : lastOpening
-                isConflict = true
-            }
-        } else if lastOpening.map({ $0.stamp <= event.stamp }) ?? true {
-            lastOpening = event
-        }
     }
 
     /// Returns true if the event changes the entry. If it does not and contradicts the entry, notes a conflict.
@@ -200,21 +187,14 @@ struct AccountWalk {
         if event.ends(type), !verdicts.contains(event.state) {
             if type.unstated.contains(event.state) { return false }
             if type.unstated.contains(end.state) || isGroundAssumed { return true }
-            if !isFormer, event.effect == .terminate, end.act == nil, type.otherGrounds.contains(end.state) {
+            if event.effect == .terminate, end.act == nil, type.otherGrounds.contains(end.state) {
                 // The decision that clears a person replaces one that did not.
                 if !staysEnded(end, after: event) { return true }
             }
         }
-        let isAfter = event.day > end.day || isFormer && event.stamp > end.stamp
         // One card can report the end of a case abroad and, with its own later day, the last stage before it.
-        let isOfOneCard = event.basis == end.basis && !isFormer
-        let other = event.ends(type) ? event.state != end.state : isAfter && !isOfOneCard
-        if other {
-            (isConflict, lateOpening) = (true, nil)
-        } else if event.ends(type), event.basis == lateOpening?.basis {
-            // The card that opened the entry late states the same end.
-            (isConflict, lateOpening) = (false, nil)
-        }
+        let contradicts = event.ends(type) ? event.state != end.state : event.day > end.day && event.basis != end.basis
+        if contradicts { isConflict = true }
         return false
     }
 
@@ -231,8 +211,7 @@ struct AccountWalk {
         let isAnnulled = lastAnnulment.map { event.day <= $0 } ?? false
         let isOfVerdict = verdicts.contains(latest.state)
         if event.effect == .terminate { return event.concerns == .everyone && isOfVerdict && !isAnnulled }
-        // Below level 4, only a termination can come before such an act.
-        return verdicts.contains(event.state) || isOfVerdict && (isFormer || !isAnnulled) && event.ends(type)
+        return verdicts.contains(event.state) || isOfVerdict && !isAnnulled && event.ends(type)
     }
 }
 

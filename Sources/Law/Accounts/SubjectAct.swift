@@ -12,10 +12,10 @@ package enum SubjectAct: Hashable, Sendable {
     case unlink(SubjectBonds.Bond)
     /// An official reviewed a proposed pair of similar records.
     case judge(Serial, Serial, Verdict)
-    /// Two records with one sender and document id are one. From the fourth level on.
+    /// Two records with one sender and document id are one.
     case join(Serial, Serial)
     /// These cards are about somebody else than they say: not about the person with this subject, but about an unknown
-    /// one or about `to`. From the fourth level on.
+    /// one or about `to`.
     case part([Serial], of: SubjectNumber, to: SubjectNumber?)
     /// These cards are about the persons whom they name. This takes `part` back.
     case restore([Serial])

@@ -530,8 +530,12 @@ static const unsigned char o_6_forms[] = {
 static const unsigned char o_6_envelope[] = {
 #embed "Released/6/envelope.json"
 };
+static const unsigned char o_7_envelope[] = {
+#embed "Released/7/envelope.json"
+};
 
 static const struct esep_law_file released[] = {
+    {"7", "envelope.json", o_7_envelope, sizeof o_7_envelope},
     {"6", "REQUEST.json", o_6_request, sizeof o_6_request},
     {"6", "account_types.json", o_6_account_types, sizeof o_6_account_types},
     {"6", "rules.json", o_6_rules, sizeof o_6_rules},

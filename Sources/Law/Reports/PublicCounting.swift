@@ -17,7 +17,7 @@ package struct PublicCounting: Sendable {
         var use: PlanUse
         var choice: GravestArticle
         var severity: String?
-        /// False before level 7, where any cited part can belong to any article.
+        /// False if the list has no column of pairs. Any cited part can then belong to any article.
         var hasPairs: Bool
     }
 

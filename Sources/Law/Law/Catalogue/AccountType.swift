@@ -23,7 +23,7 @@ package struct AccountType: Hashable, Sendable {
     /// The states of an entry, in the order in which an entry passes through them.
     package var states: [State]
     package var rules: [AccountRule]
-    /// The rules as an edition that was made before level 4 has them. `rules` follows from them.
+    /// The rules of an edition that has `rules` in place of `causes`. `rules` follows from them.
     package var former: ReleasedRules?
     /// State of an entry whose opening cards were all cancelled. No type lists it.
     package static let cancelledState = "CANCELLED"

@@ -22,7 +22,7 @@ package final class CardKind: Sendable {
     /// A valid document of this kind: one line of JSON.
     package let example: String
     package let factColumns: [FactColumn]
-    /// Fact column that keeps each article with its part, as `CC-188/3` or `CC-190/`. Nil below level 7.
+    /// Fact column that keeps each article with its part, as `CC-188/3` or `CC-190/`. Nil if the kind cites no parts.
     package let articleParts: FactColumn?
     /// Fields computed from other fields, in ascending order of numbers.
     let computedFields: [Field]
@@ -46,8 +46,8 @@ package final class CardKind: Sendable {
     let searchFields: [(path: FieldPath, domain: String, isPlate: Bool)]
     /// Key fields with a text, which is the number of a case, an act or a registration.
     let keyTexts: [FieldNumber]
-    /// Fields with numbers of cases, acts and registrations, outside the blocks of persons. From level 4 on, entries
-    /// have these values sealed, too, because courts publish their acts under such numbers.
+    /// Fields with numbers of cases, acts and registrations, outside the blocks of persons. Entries have these values
+    /// sealed, too, because courts publish their acts under such numbers.
     package let writtenNumbers: Set<FieldNumber>
     /// Unsealed fields that describe the card's first person, although they are outside the person's block.
     let factsOfPerson: [PartyField]
@@ -57,8 +57,7 @@ package final class CardKind: Sendable {
     package init(
         code: String, labels: Labels, fields: [Field], termWorkingDays: Int, dictionary: [UInt8],
         rules: [BoundRule], example: String, limitRules: [FieldNumber: String] = [:], isOwed: Bool = false,
-        periodFields: (first: FieldNumber, last: FieldNumber)? = nil, termStarts: [FieldNumber] = [],
-        pairsParts: Bool = false
+        periodFields: (first: FieldNumber, last: FieldNumber)? = nil, termStarts: [FieldNumber] = []
     ) {
         self.termStarts = termStarts
         self.periodFields = periodFields
@@ -76,7 +75,7 @@ package final class CardKind: Sendable {
         self.dictionary = dictionary
         self.rules = rules
         self.example = example
-        articleParts = pairsParts ? FactColumn.articleParts(among: fields) : nil
+        articleParts = FactColumn.articleParts(among: fields)
         factColumns = FactColumn.columns(of: fields) + [articleParts].compactMap(\.self)
         names = ByteTable(keys: fields.map(\.path))
         let greatest = fields.reduce(0) { max($0, Int($1.number)) }

@@ -1,5 +1,5 @@
-/// Lookups across editions. A later edition has no effect before its first day, and an edition from before level 5 can
-/// lack what stored cards contain. So no single edition answers every question.
+/// Lookups across editions. A later edition has no effect before its first day, and an enacted edition can lack what
+/// stored cards contain. So no single edition answers every question.
 extension Catalogue {
     /// Returns the edition in force on a day, then the earlier ones, then the later ones, each nearest first.
     private func editions(around day: Day) -> [Edition] {
@@ -63,8 +63,7 @@ extension Catalogue {
         }
         return CardKind(
             code: code, labels: last.labels, fields: fields + dropped, termWorkingDays: last.termWorkingDays,
-            dictionary: last.dictionary, rules: last.rules, example: last.example, termStarts: last.termStarts,
-            pairsParts: last.articleParts != nil)
+            dictionary: last.dictionary, rules: last.rules, example: last.example, termStarts: last.termStarts)
     }
 
     /// Returns the words of a finding by the rule that was in force on a day.

@@ -25,7 +25,7 @@ package struct CitationPath: Hashable, Sendable {
 
     /// Returns the citations of a card, in the document's order.
     ///
-    /// - Parameter ignoresDates: true to read the articles as earlier releases did when they filled in values.
+    /// - Parameter ignoresDates: true to read each article by its prefix alone. Stored values can be filled in so.
     func citations(in values: Values, of edition: Edition, ignoresDates: Bool = false) -> [Citation] {
         guard let list = edition.codeList(list) else { return [] }
         return values[set].compactMap { element in

@@ -30,7 +30,7 @@ package indirect enum Operand: Hashable, Sendable {
     /// any code has no number.
     case attributes(FieldPath, list: String, name: String, Aggregation)
     /// A rate, such as the yearly `mci`: the number in an attribute of the code that is in force on the day of an
-    /// operand. Missing on a day without a rate. Only level 5 uses the last rate after its end.
+    /// operand. Missing on a day without a rate.
     case rate(list: String, name: String, on: Operand)
     case product(Operand, Operand)
     /// The day that is a number of working days after another day.

@@ -123,10 +123,9 @@ extension Operand {
             guard let list = context.edition.codeList(list) else { return nil }
             return Self.aggregated(path.values(in: values), list, name, aggregation)
         case .rate(let list, let name, let on):
-            guard let list = context.edition.codeList(list), var day = on.day(over: values, in: context) else {
+            guard let list = context.edition.codeList(list), let day = on.day(over: values, in: context) else {
                 return nil
             }
-            if context.edition.level == 5, let last = list.lastDay { day = min(day, last) }
             let code =
                 list.codes.first { $0.isValid(on: day) }
                 ?? context.laterEditions.flatMap { $0.codeList(list.name)?.codes ?? [] }.first { $0.isValid(on: day) }

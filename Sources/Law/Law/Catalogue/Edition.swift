@@ -2,8 +2,7 @@
 package final class Edition: Sendable {
     /// The first day in force. It identifies the edition.
     package let from: Day
-    /// Level of the release from whose text the edition was made: 3 (also for earlier releases), 4 or 5. Swift rules
-    /// that changed with a level ask for it, so that an edition keeps its meaning.
+    /// Level of the release from whose text the edition was made; 3 for all earlier ones. No rule depends on it.
     package let level: Int
     package let kinds: [CardKind]
     /// Last days of the card kinds that have an end, by their codes.
@@ -23,7 +22,7 @@ package final class Edition: Sendable {
     package let nationalTests: [NationalTest]
     /// Rules that propose pairs of records which may describe one unnamed person.
     package let likeness: LikenessRules
-    /// Defect in members that release 0.1.0 did not read (`rules_2`, `nation_2`, `intake`). None of these members has
+    /// Defect in `rules_2`, `nation_2` or `intake`, which does not refuse a stored edition. None of these members has
     /// an effect then.
     package let laterDefect: CatalogueDefect?
     package let proceedings: [Proceeding]
@@ -37,9 +36,7 @@ package final class Edition: Sendable {
     let listTable: ByteTable
     let ruleTable: ByteTable
     let settlementOrder: [Int64]
-    /// True if groups below level 4 apply the edition.
-    let isFormer: Bool
-    /// Field with the region whose clocks tell the day of a moment; nil in groups below level 4, which use UTC+5.
+    /// Field with the region whose clocks tell the day of a moment.
     let clockRegion: FieldNumber?
     /// Tables of the checker, one for each kind, in the order of `kinds`.
     let plans: [KindPlan]
@@ -50,7 +47,7 @@ package final class Edition: Sendable {
         rules: [Rule], regions: [Region], settlements: [Settlement], calendar: Calendar,
         nationalTests: [NationalTest] = [], likeness: LikenessRules = .none,
         laterDefect: CatalogueDefect? = nil, proceedings: [Proceeding] = [], storage: StorageTerms = .none,
-        collections: ElectronicCollections = .none, terms: Calendar? = nil, level: Int? = nil,
+        collections: ElectronicCollections = .none, terms: Calendar? = nil, level: Int = ReleasedLaw.presentLevel,
         endedKinds: [String: Day] = [:], presentation: Presentation = Presentation()
     ) {
         self.presentation = presentation
@@ -81,9 +78,8 @@ package final class Edition: Sendable {
         listTable = ByteTable(keys: codeLists.map(\.name))
         ruleTable = ByteTable(keys: rules.map(\.code))
         settlementOrder = self.settlements.map(\.id)
-        isFormer = accountTypes.contains { $0.former != nil }
-        self.level = level ?? (isFormer ? 3 : 4)
-        clockRegion = isFormer ? nil : kinds.first?.field(role: .region)?.number
+        self.level = level
+        clockRegion = kinds.first?.field(role: .region)?.number
         let listTable = self.listTable
         nationPlans = NationPlan.all(nationalTests, kinds)
         plans = kinds.map { KindPlan($0, listPosition: { listTable.position(of: $0) }) }
@@ -101,9 +97,6 @@ package final class Edition: Sendable {
             proceedings: proceedings, storage: storage, collections: collections, terms: terms ?? self.terms,
             level: level, endedKinds: endedKinds, presentation: presentation)
     }
-
-    /// True if the limits of texts count letters. Editions of earlier releases count bytes.
-    package var countsLetters: Bool { level >= 5 }
 
     package func kind(_ code: String) -> CardKind? {
         kindTable.position(of: code).map { kinds[$0] }
@@ -216,24 +209,6 @@ package struct Catalogue: Sendable {
             known.append(isComplete ? edition : edition.with(terms: terms))
         }
         self.editions = known.reversed()
-    }
-
-    /// Completes editions that were made with an earlier release. They lack texts of later rules, and can lack later
-    /// rules for accounts.
-    private static func completed(_ editions: [Edition]) -> [Edition] {
-        var completed: [Edition] = []
-        var source: Edition?
-        for var edition in editions {
-            if let source, edition.isOfFirstRelease {
-                edition = edition.completed(by: source)
-            } else {
-                source = edition
-            }
-            let rules = completed.last.map(edition.completedRules)
-            completed.append(
-                rules.map { $0.count == edition.rules.count ? edition : edition.with(rules: $0) } ?? edition)
-        }
-        return completed
     }
 
     /// Returns the catalogue with another edition. It replaces an edition with the same first day.

@@ -1,6 +1,6 @@
 /// The type of a field's value. `ValueReader` decides which JSON values it accepts for each type.
 package enum FieldType: Hashable, Sendable {
-    /// Free text of at most `limit` Unicode scalars; below level 5, UTF-8 bytes.
+    /// Free text of at most `limit` Unicode scalars.
     case text(limit: Int)
     /// A code of the named code list.
     case code(list: String)
@@ -127,8 +127,8 @@ package struct Field: Hashable, Sendable {
     /// its own value.
     package var isOfAct: Bool
     package var placement: Placement
-    /// True for free text that is sealed although it has no `place` (`ClearTexts`). Cards that were registered below
-    /// level 5, or under another edition, can have its value in clear.
+    /// True for free text that is sealed although it has no `place` (`ClearTexts`). A stored card can have its value
+    /// in clear, for example under another edition.
     package var isSealedByDefault = false
     package var role: FieldRole?
     package var computed: Computation?

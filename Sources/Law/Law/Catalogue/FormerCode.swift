@@ -102,8 +102,8 @@ extension CardKind {
         return MisdatedArticle(value.value, at: path, on: card, in: list)
     }
 
-    /// Returns the values of a stored card with each article in the Code that applied. Earlier releases gave every
-    /// number the prefix of the present Code.
+    /// Returns the values of a stored card with each article in the Code that applied. A stored number can have
+    /// the prefix of the present Code although the former one applied.
     ///
     /// - Parameter isAboutPerson: true to keep only the number if either Code can apply, so that no title is shown.
     package func datingArticles(_ values: Values, in edition: Edition, isAboutPerson: Bool) -> Values {

@@ -1,7 +1,7 @@
 /// Data by which pages offer and list cards. No stored or derived value rests on them.
 ///
-/// Fields are named by their paths, because the program's own data also serve editions without any: those of earlier
-/// releases, and those that the nation made from them. A path that such an edition lacks is left out.
+/// Fields are named by their paths, because the program's own data also serve editions without any. A path that
+/// such an edition lacks is left out.
 package struct Presentation: Hashable, Sendable {
     package struct Kind: Hashable, Sendable {
         /// Fields by which lists show a card.

@@ -273,9 +273,8 @@ extension Edition {
     package func isStep(_ kind: String) -> Bool { proceedingsByStep[kind] != nil }
 
     /// Kinds of cards that only officers register: claims, requests, and steps on them. Figures about senders leave
-    /// them out. Empty below level 4, where these figures count all cards.
+    /// them out.
     package var kindsOfOfficers: Set<String> {
-        if isFormer { return [] }
         let steps = Dictionary(grouping: proceedings.flatMap(\.steps), by: \.kind)
         return Set(steps.keys).filter { kind in
             steps[kind]?.contains { $0.roles.contains(Proceeding.sender) } == false

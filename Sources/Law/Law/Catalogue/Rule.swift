@@ -109,17 +109,3 @@ package struct BoundRule: Hashable, Sendable {
         return [strict, mild]
     }
 }
-
-extension Edition {
-    /// Codes of the rules that later releases added to the program's own edition.
-    static let laterRules = Set(["D006", "D007", "D008", "D009", "P010", "P011", "R802"])
-        .union((301...323).map { "R\($0)" })
-        .union((1...9).map { "P00\($0)" })
-
-    /// Returns the rules, with later rules that this edition lacks. Their messages need texts.
-    func completedRules(by earlier: Edition) -> [Rule] {
-        var missing = earlier.rules.filter { Self.laterRules.contains($0.code) && rule($0.code) == nil }
-        for place in missing.indices { missing[place].isBorrowed = true }
-        return missing.isEmpty ? rules : (rules + missing).sorted { $0.code < $1.code }
-    }
-}

@@ -10,7 +10,7 @@ package struct ZeroPeriod: Sendable {
 
     static let path = "period"
 
-    /// Voters count zero reports by their periods, so this accepts exactly what the first release accepts.
+    /// Reads a period as it is stored. Other spellings are not accepted.
     package init?(_ text: String) {
         func number(_ digits: Substring) -> Int? {
             digits.utf8.allSatisfy { (48...57).contains($0) } ? Int(digits) : nil

@@ -127,7 +127,6 @@ package struct Checker {
     private func clockRegion(
         _ line: UnsafeBufferPointer<UInt8>, _ plan: KindPlan, _ reader: ValueReader, _ context: CheckContext
     ) -> String? {
-        guard reader.edition.clockRegion != nil else { return nil }
         if let index = tape.member("region", of: 0, in: line), let position = plan.names.position(of: "region"),
             case .text(let region)? = try? reader.value(tape.nodes[index], plan.entries[position])
         {

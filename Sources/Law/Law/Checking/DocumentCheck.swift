@@ -31,8 +31,8 @@ struct DocumentCheck {
         return (values, problems)
     }
 
-    /// Applies the rules that are no conditions in the catalogue, to a document or to a corrected record. From level 7
-    /// on, voters derive findings from their errors, so a change must depend on `Edition.level`.
+    /// Applies the rules that are no conditions in the catalogue, to a document or to a corrected record. The centre
+    /// derives findings from their errors.
     ///
     /// - Parameter canonical: nil for a record, to which the rules about a single submission do not apply.
     func builtInRules(_ values: Values, canonical: [UInt8]?, isLegacy: Bool, _ problems: inout [Problem]) {

@@ -125,7 +125,7 @@ struct DocumentReader {
             return report("D002")
         }
         if let remove {
-            // An element that an earlier release accepted must stay removable.
+            // A stored element can have such a day, and must stay removable.
             reader.acceptsEarlyDays = true
             defer { reader.acceptsEarlyDays = false }
             for value in elements(entry, remove, in: tape) { changes.append(.remove(entry.number, value)) }

@@ -46,7 +46,7 @@ extension BoundRule {
 }
 
 extension DocumentCheck {
-    /// Finds D006 in texts that an earlier release accepted.
+    /// Finds D006 in the texts of a stored card.
     fileprivate func damages(_ values: Values, _ problems: inout [Problem]) {
         for (field, path, manner) in plan.writtenTexts
         where field.contains(in: values, where: { isDamaged($0, manner) }) {
@@ -56,7 +56,6 @@ extension DocumentCheck {
 
     private func isDamaged(_ value: Value, _ manner: Damage.Manner) -> Bool {
         guard case .text(var text) = value else { return false }
-        let find = edition.level >= 5 ? Damage.found : Damage.foundBelowLevel5
-        return text.withUTF8 { find($0, TextSigns(of: $0), manner) != nil }
+        return text.withUTF8 { Damage.found(in: $0, TextSigns(of: $0), manner) != nil }
     }
 }

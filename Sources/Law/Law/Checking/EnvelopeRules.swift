@@ -6,7 +6,7 @@ extension DocumentCheck {
             senderDuty(values, &problems)
         }
         calendarPeriod(values, &problems)
-        if act == .zero, edition.level >= 7 { zeroPeriod(values, &problems) }
+        if act == .zero { zeroPeriod(values, &problems) }
         if canonical != nil { documentID(values, &problems) }
         clearTexts(values, &problems)
         if canonical != nil { receivedInTerm(values, &problems) }

@@ -10,8 +10,7 @@ extension DocumentCheck {
                 warn(text, path, &problems)
             }
         }
-        // Groups below level 4 accept such texts.
-        for (field, path) in plan.caseNumbers where !edition.isFormer {
+        for (field, path) in plan.caseNumbers {
             for case .text(let text) in field.values(in: values) where !WrittenNumbers.isNumber(text) {
                 refuse(text, path, as: .noNumber, &problems)
             }

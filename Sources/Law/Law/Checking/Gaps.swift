@@ -5,7 +5,7 @@ extension Edition {
     package static let legacyReferenceCode = "D022"
     static let formerPlaceCode = "D023"
 
-    /// False for editions of earlier releases, which check old cards like new ones.
+    /// False for an edition without the rule about gaps. It checks old cards like new ones.
     package var acceptsLegacyCards: Bool { ruleTable.position(of: Self.gapCode) != nil }
 
     /// Returns the paths of the missing values on which an entry in a national register can depend.

@@ -91,7 +91,7 @@ struct NationalJudgement {
                 for case .entries(let entries) in meanings(of: slot, in: view) { all += entries }
             }
             guard let found = first(search, among: all, in: scopes) else { continue }
-            return test.isShownBeside && edition.level >= 5 ? found.opening : ""
+            return test.isShownBeside ? found.opening : ""
         }
         return nil
     }
@@ -123,8 +123,7 @@ struct NationalJudgement {
     /// True if the finding is about a number, and the card has a text without a digit there, such as `б/н`. Cards of
     /// other persons with this text are about other matters.
     private func isOfStrangers(_ text: String) -> Bool {
-        // Groups below level 4 compare such texts like numbers.
-        test.path.hasSuffix("_no") && !WrittenNumbers.isNumber(text) && !edition.isFormer
+        test.path.hasSuffix("_no") && !WrittenNumbers.isNumber(text)
     }
 
     /// Returns false if the own field of the search is empty. Then no record is missing.

@@ -59,7 +59,7 @@ extension DocumentCheck {
     }
 
     /// V114: a person of a list has neither an IIN nor a birth date. The centre recognises nobody by the name alone, so
-    /// a decision about this person changes no account entry. Editions below level 3 lack this rule.
+    /// a decision about this person changes no account entry. An edition can lack this rule.
     func unrecognisable(_ list: PersonPlan, _ values: Values, _ problems: inout [Problem]) {
         guard list.set != 0, list.birthDay != 0, edition.ruleTable.position(of: "V114") != nil else { return }
         for case .group(let members) in values[list.set].lazy.map(\.value) {

@@ -87,7 +87,7 @@ extension CardKind {
 
     private static func note(_ value: Value, of field: PartyField, slot: UInt16, in parties: inout [PartyIdentity]) {
         var position = parties.firstIndex { $0.slot == slot } ?? -1
-        // A detail alone describes nobody, because voters of all levels must find the same parties.
+        // A detail alone describes nobody.
         defer { if position >= 0, let detail = field.detail { parties[position].details[detail] = value } }
         guard let role = field.role else { return }
         if position < 0 {

@@ -2,7 +2,7 @@
 extension Edition {
     static let unlistedSettlementCode = "V019"
 
-    /// False for editions of earlier releases, which refuse such settlements.
+    /// False for an edition without the rule. It refuses such settlements.
     var acceptsUnlistedSettlements: Bool { ruleTable.position(of: Self.unlistedSettlementCode) != nil }
 }
 

@@ -44,7 +44,7 @@ enum ValueRanges {
 extension DocumentCheck {
     /// D003: an amount or a time is outside its range. A correction is checked together with its record.
     func ranges(_ values: Values, isLegacy: Bool, _ problems: inout [Problem]) {
-        guard act == .new, context.rules == .ofIntake || edition.level >= 7 else { return }
+        guard act == .new else { return }
         for (field, path) in plan.rangedFields {
             var remedy: Labels?
             _ = field.contains(in: values) { value in

@@ -60,7 +60,7 @@ struct ValueReader {
     /// Senders of earlier registers.
     var legacySenders: Set<String> = []
 
-    /// The lower bound of all days and times, from level 5 on. Programs send the year 1 or 1753 for a day that was
+    /// The lower bound of all days and times. Programs send the year 1 or 1753 for a day that was
     /// never set. Old archives have persons who were born in the 1800s.
     static let firstDay = Day(year: 1800, month: 1, day: 1)
 
@@ -201,7 +201,7 @@ struct ValueReader {
             case .time(let milliseconds): milliseconds < (Int64(Self.firstDay.number) * 24 - 14) * 3_600_000
             default: false
             }
-        if isEarly, edition.level >= 5, !acceptsEarlyDays { throw ValueProblem(.outOfLimits) }
+        if isEarly, !acceptsEarlyDays { throw ValueProblem(.outOfLimits) }
         return value
     }
 
@@ -248,7 +248,7 @@ struct ValueReader {
         _ text: UnsafeBufferPointer<UInt8>, limit: Int, _ manner: Damage.Manner
     ) throws(ValueProblem) -> Value? {
         // Each letter has one byte that is no continuation byte.
-        guard text.count <= limit || edition.countsLetters && text.count(where: { $0 & 0xC0 != 0x80 }) <= limit else {
+        guard text.count <= limit || text.count(where: { $0 & 0xC0 != 0x80 }) <= limit else {
             throw ValueProblem(.outOfLimits)
         }
         let signs = TextSigns(of: text)

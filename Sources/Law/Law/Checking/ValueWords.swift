@@ -132,15 +132,10 @@ extension Edition {
     /// Describes a valid value of this form. Returns nil if the remedy of the rule says it already.
     private func wanted(_ value: RefusedValue, on day: Day) -> Labels? {
         switch value.form {
-        case .text(let limit, _) where countsLetters:
+        case .text(let limit, _):
             Labels(
                 en: "write at most \(limit) letters", kk: "ең көбі \(limit) таңба жазыңыз",
                 ru: "напишите не больше \(limit) знаков")
-        case .text(let limit, _):
-            Labels(
-                en: "write at most \(limit) bytes: \(limit / 2) Cyrillic letters",
-                kk: "ең көбі \(limit) байт жазыңыз: \(limit / 2) кирилл әрпі",
-                ru: "напишите не больше \(limit) байт: \(limit / 2) букв кириллицы")
         case .identifier:
             Labels(
                 en: "write up to 64 Latin letters, digits and the signs - . _ :",

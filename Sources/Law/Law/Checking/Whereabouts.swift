@@ -93,7 +93,7 @@ extension NationalTest.Sighting {
             .filter { $0.fact != .tried || $0.number == number }
         // A sentence proves no custody, so it must not hide a custody in another case.
         let unsentenced = all.filter { $0.fact != .sentenced }
-        if context.edition.level >= 6, Whereabouts.last(of: unsentenced, on: context.received)?.fact == .held {
+        if Whereabouts.last(of: unsentenced, on: context.received)?.fact == .held {
             all = unsentenced
         }
         guard let last = Whereabouts.last(of: all, on: context.received), facts.contains(last.fact) else { return nil }

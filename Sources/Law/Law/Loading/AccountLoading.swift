@@ -80,22 +80,9 @@ struct AccountLoader {
             condition: parts.count == 4 ? try resolver.condition(parts[3]) : .always)
     }
 
-    /// Reads `rules` and `rules_2` of an edition that was made before level 4.
-    private func formerRules(_ cell: Cell) throws(CatalogueDefect) -> ReleasedRules {
-        var rules = ReleasedRules(first: [], later: [])
-        for rule in try cell.elements("rules") { rules.first.append(try self.rule(rule, isLater: false)) }
-        guard readsLater else { return rules }
-        for cell in try cell.elements("rules_2") {
-            let level = try cell.member("level")?.integer()
-            guard level ?? 2 == 2 || level == 3 else { throw cell.defect("a level of a rule is 2 or 3") }
-            rules.later.append(.init(rule: try rule(cell, isLater: true), level: level.map(Int.init)))
-        }
-        return rules
-    }
-
     /// - Parameter isLater: false for `rules`. These cannot have `resume`, `terminate`, `exclude`, `annul`, `act`,
-    ///   `named`, `followed` and `served`, which release 0.1.0 did not know.
-    private func rule(_ cell: Cell, isLater: Bool) throws(CatalogueDefect) -> AccountRule {
+    ///   `named`, `followed` and `served`.
+    func rule(_ cell: Cell, isLater: Bool) throws(CatalogueDefect) -> AccountRule {
         let kind = try cell.text("kind")
         guard let resolver = resolvers[kind] else { throw cell.unresolved("no card kind \(kind)") }
         let stateCell = try cell.required("state")

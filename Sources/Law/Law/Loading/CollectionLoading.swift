@@ -5,8 +5,7 @@ struct CollectionLoader {
 
     let forms: [Form]
 
-    /// Reads the collections. Older programs accept an edition whatever this file contains, so later ones must accept
-    /// it, too (`StorageTermLoader`).
+    /// Reads the collections. A stored edition can have a defect in this file, so a defect refuses no edition.
     func collections(_ file: SourceFile?) -> ElectronicCollections {
         guard let file else { return .none }
         do throws(CatalogueDefect) {

@@ -2,7 +2,7 @@
 struct EditionLoader {
     let from: Day
     let files: [String: SourceFile]
-    /// The defect in members that release 0.1.0 did not read. If there is one, the loader ignores these members.
+    /// The defect in `rules_2`, `nation_2` or `intake`. If there is one, the loader ignores these members.
     private var laterDefect: CatalogueDefect?
 
     init(from: Day, files: [String: SourceFile]) {
@@ -12,8 +12,9 @@ struct EditionLoader {
 
     /// Loads the edition.
     ///
-    /// Nodes of release 0.1.0 accepted an edition whatever `rules_2`, `nation_2` and `intake` contained, and it is in
-    /// force. So a defect in these members does not refuse the edition, but is kept in `laterDefect`.
+    /// Each start loads the stored editions, so loading must never become stricter. A new check belongs in
+    /// `EditionValidator`. A stored edition can have a defect in `rules_2`, `nation_2` or `intake`. Such a defect does
+    /// not refuse the edition, but is kept in `laterDefect`.
     func load() throws(CatalogueDefect) -> Edition {
         do throws(CatalogueDefect) {
             return try read()
@@ -56,8 +57,7 @@ struct EditionLoader {
                     code: part.code, labels: part.labels, fields: part.fields, termWorkingDays: part.term,
                     dictionary: words, rules: rules, example: example,
                     limitRules: try ruleLoader.limits(of: part.code, part.resolver), isOwed: part.isOwed,
-                    periodFields: part.periodFields, termStarts: try termStarts(of: part.code, among: part.fields),
-                    pairsParts: try statedLevel() ?? 0 >= 7))
+                    periodFields: part.periodFields, termStarts: try termStarts(of: part.code, among: part.fields)))
         }
         var types: [AccountType] = []
         let accountLoader = AccountLoader(resolvers: resolvers, readsLater: readsLater)
@@ -78,7 +78,7 @@ struct EditionLoader {
                 try root("likeness.json")), laterDefect: laterDefect, proceedings: proceedings,
             storage: StorageTermLoader(kinds: kinds, resolvers: resolvers).terms(files[StorageTermLoader.file]),
             collections: CollectionLoader(forms: forms).collections(files[CollectionLoader.file]),
-            level: try statedLevel(),
+            level: try EditionSyntax(files).level,
             endedKinds: Dictionary(uniqueKeysWithValues: loaded.compactMap { kind in kind.to.map { (kind.code, $0) } }),
             presentation: PresentationLoader.presentation(files[PresentationLoader.file]))
         try prove(edition)
@@ -96,10 +96,6 @@ struct EditionLoader {
         return paths.compactMap { path in fields.first { $0.path == path && $0.placement == .clear }?.number }
     }
 
-    private func statedLevel() throws(CatalogueDefect) -> Int? {
-        try root("envelope.json").member("level").map { cell throws(CatalogueDefect) in Int(try cell.integer()) }
-    }
-
     /// Returns the rules of a card with which a proceeding begins. A rule that is a ground for a refusal only warns,
     /// because an officer decides. It still refuses a card whose sender states the decision.
     private static func easing(_ rules: [BoundRule], _ codes: Set<String>, of fields: [Field]) -> [BoundRule] {
@@ -111,7 +107,7 @@ struct EditionLoader {
     private func nationalTests(
         _ resolvers: [String: PathResolver], _ members: [StaticString]
     ) throws(CatalogueDefect) -> [NationalTest] {
-        let loader = NationLoader(resolvers: resolvers, level: try statedLevel() ?? 0)
+        let loader = NationLoader(resolvers: resolvers, syntax: try EditionSyntax(files))
         var tests: [NationalTest] = []
         for rule in try ruleCells() {
             for member in members { tests += try loader.tests(rule, member) }
@@ -204,7 +200,7 @@ struct EditionLoader {
     }
 
     private func formerCode(of list: Cell) throws(CatalogueDefect) -> FormerCode? {
-        guard try statedLevel() ?? 0 >= 6, let cell = list.member("former") else { return nil }
+        guard try EditionSyntax(files).hasFormerCode, let cell = list.member("former") else { return nil }
         let prefix = try cell.text("prefix")
         guard prefix.first?.isLetter == true, prefix.drop(while: { $0 != "-" }) == "-" else {
             throw cell.defect("a prefix begins with a letter and ends with its only dash")
@@ -248,7 +244,7 @@ struct EditionLoader {
     private func regions() throws(CatalogueDefect) -> [Region] {
         var regions: [Region] = []
         let file = try root("regions.json")
-        // Earlier releases accept an edition whatever the population is, so a defect in it refuses nothing.
+        // A stored edition can have a defect in its population, so such a defect refuses nothing.
         let day = try? file.day("population_on")
         for cell in try file.elements("regions") {
             regions.append(
@@ -346,7 +342,7 @@ extension EditionLoader {
         var kinds: [LoadedKind] = []
         var homes: [String: String] = [:]
         var sizes = BlockSizes(blocks: blocks)
-        let texts = try ClearTexts(files[ClearTexts.file], level: try statedLevel())
+        let texts = try ClearTexts(files[ClearTexts.file], syntax: try EditionSyntax(files))
         for (card, envelope) in try cards(with: envelope) {
             _ = try sizes.count(envelope + card.elements("fields"))
             let kind = try kind(card, envelope: envelope, loader, texts, codes)

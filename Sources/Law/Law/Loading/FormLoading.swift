@@ -1,10 +1,9 @@
 /// Reads report forms and their indicators.
 ///
-/// Nodes of earlier releases ignore `also`, `later`, `unless`, `or`, `by`, `persons`, `order_code`, `layout`,
-/// `restricted_by`, `sections`, `beside`, and the `joins` of a join. They accept an edition whatever these members
-/// contain. Later releases must accept it, too, or two voters would apply different law. So a defect in these members
-/// does not refuse the edition. It is kept in the form's `defect`, and the form is not counted. `order_code`, `layout`,
-/// `sections` and `restricted_by` change no indicator: their defect is `paperDefect`, and the form is counted.
+/// A stored edition can have a defect in `also`, `later`, `unless`, `or`, `by`, `persons`, `order_code`, `layout`,
+/// `restricted_by`, `sections`, `beside`, or the `joins` of a join. So a defect in these members does not refuse the
+/// edition. It is kept in the form's `defect`, and the form is not counted. `order_code`, `layout`, `sections` and
+/// `restricted_by` change no indicator: their defect is `paperDefect`, and the form is counted.
 struct FormLoader {
     let resolvers: [String: PathResolver]
     private var defect: CatalogueDefect?
@@ -53,7 +52,7 @@ struct FormLoader {
             indicators: indicators, balances: balances,
             lacks: try cell.member("lacks").map { cell throws(CatalogueDefect) in try cell.labels() })
         form.defect = defect
-        // Editions of earlier releases have this member, so it must not count as unknown. It has no effect.
+        // Stored editions can have this member, so it must not count as unknown. It has no effect.
         _ = cell.member("sums")
         do throws(CatalogueDefect) {
             form.orderCode = try cell.member("order_code")?.text()
@@ -277,7 +276,7 @@ struct FormLoader {
         return joins
     }
 
-    /// Reads joins of a member that the first release ignores.
+    /// Reads joins whose defects do not refuse the edition.
     private mutating func laterJoins(_ member: StaticString, _ cell: Cell, _ own: PathResolver) -> [Indicator.Join] {
         var joins: [Indicator.Join] = []
         do throws(CatalogueDefect) {

@@ -1,9 +1,9 @@
 /// Reads the tests of rules of nation scope.
 struct NationLoader {
     let resolvers: [String: PathResolver]
-    let level: Int
+    let syntax: EditionSyntax
 
-    /// - Parameter member: `nation`, or `nation_2` in editions that were made before level 4.
+    /// - Parameter member: `nation`, or `nation_2` in the oldest syntax.
     func tests(_ rule: Cell, _ member: StaticString) throws(CatalogueDefect) -> [NationalTest] {
         var tests: [NationalTest] = []
         for cell in try rule.elements(member) {
@@ -165,8 +165,7 @@ struct NationLoader {
         // If a reference names the record, `of` gives the record's kind, whose paths the conditions use.
         let referred = try find.member("of").map { cell throws(CatalogueDefect) in try resolver(cell.text(), cell) }
         if let referred, let condition = find.member("if") { search.condition = try referred.condition(condition) }
-        // Below level 7, both paths of these pairs are those of the own kind.
-        let paired = level >= 7 ? referred ?? other : other
+        let paired = syntax.comparesWithReferredKind ? referred ?? other : other
         search.equal = try pairs(find.elements("same"), own, paired)
         search.differing = try pairs(find.elements("other"), own, paired)
         search.referredKind = referred?.kind
@@ -200,7 +199,9 @@ struct NationLoader {
     private func restatement(
         _ cell: Cell, _ own: PathResolver, _ referred: PathResolver?
     ) throws(CatalogueDefect) -> Restatement {
-        guard let referred, level >= 7 else { throw cell.defect("`unlike` needs `ref`, `of` and level 7") }
+        guard let referred, syntax.comparesWithReferredKind else {
+            throw cell.defect("`unlike` needs `ref`, `of` and level 7")
+        }
         let parts = try cell.elements()
         guard (2...3).contains(parts.count),
             let disagreement = Restatement.Disagreement(rawValue: parts.count == 2 ? "differs" : try parts[2].text())

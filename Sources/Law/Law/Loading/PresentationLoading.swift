@@ -9,8 +9,8 @@ enum PresentationLoader {
         return read ?? Presentation()
     }()
 
-    /// Returns the program's own data with those of the file in their place. Older programs accept an edition whatever
-    /// this file contains, so a defect refuses none (`StorageTermLoader`).
+    /// Returns the program's own data with those of the file in their place. A stored edition can have a defect in
+    /// this file, so a defect refuses no edition.
     static func presentation(_ file: SourceFile?) -> Presentation { (try? read(file, over: own)) ?? own }
 
     private static func read(_ file: SourceFile?, over base: Presentation) throws(CatalogueDefect) -> Presentation {

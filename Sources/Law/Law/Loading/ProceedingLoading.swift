@@ -156,7 +156,7 @@ struct ProceedingLoader {
             throw first.defect("an answer is figures or person")
         }
         let condition = parts.count > 1 ? try own.condition(parts[1]) : .always
-        // Earlier releases read a third part, and refuse an edition with a defect in it. All voters must agree.
+        // A third part has no effect. A territory of the previous release refuses an edition with a defect in it.
         if parts.count > 2 { _ = try opening.condition(parts[2]) }
         return Proceeding.Answer(content: content, condition: condition)
     }

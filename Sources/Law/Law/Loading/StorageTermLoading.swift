@@ -6,8 +6,8 @@ struct StorageTermLoader {
     let kinds: [CardKind]
     let resolvers: [String: PathResolver]
 
-    /// Reads the terms. Older programs accept an edition whatever this file contains. Later ones must accept it, too:
-    /// otherwise two voters would apply different law. So a defect refuses no edition, but no term is in force then.
+    /// Reads the terms. A stored edition can have a defect in this file. So a defect refuses no edition, but no term
+    /// is in force then.
     func terms(_ file: SourceFile?) -> StorageTerms {
         guard let file else { return .none }
         do throws(CatalogueDefect) {

@@ -197,7 +197,7 @@ extension Proceeding {
             current.validity?.grant(by: step)
             return current.state.code == rule.granted
         }
-        // Below level 7, every refusal concerned the whole matter.
+        // A stored refusal can lack the requested day. It then concerns the whole matter.
         guard step.basis.flatMap(Validity.day(inBasis:)) != nil,
             rule.refusal.holds(over: step.values, in: context(step, edition))
         else { return false }

@@ -59,7 +59,7 @@ package struct Validity: Hashable, Sendable {
     /// Cards that request the present day.
     package var requesting: [ProceedingCard] { requests.filter { $0.day == requested }.map(\.card) }
 
-    /// Returns the day that the author of a step saw. A step from below level 7 covers the cards before it.
+    /// Returns the day that the author of a step saw. A stored step without that day covers the cards before it.
     func day(seenBy step: ProceedingCard) -> Day? {
         step.basis.flatMap(Self.day(inBasis:)) ?? latest { $0.order < step.order }
     }

@@ -31,19 +31,6 @@ package enum Damage: Hashable, Sendable {
     ///
     /// - Precondition: valid UTF-8 without blanks at its ends.
     static func found(in text: UnsafeBufferPointer<UInt8>, _ signs: TextSigns, _ manner: Manner) -> Damage? {
-        if let damage = foundBelowLevel5(in: text, signs, manner) { return damage }
-        if isMissingValue(text, manner) { return .missingValue }
-        guard manner == .number, (5...19).contains(text.count),
-            text.contains(where: { $0 == UInt8(ascii: "-") || $0 == UInt8(ascii: ".") }),
-            text.count(where: { $0 &- 48 <= 9 }) <= 2 || text.count == 10 || text.count == 19
-        else { return nil }
-        return Spelling.isDateOfSpreadsheet(String(decoding: text, as: UTF8.self)) ? .becameDate : nil
-    }
-
-    /// Returns the damage that voters below level 5 find in a stored text.
-    static func foundBelowLevel5(
-        in text: UnsafeBufferPointer<UInt8>, _ signs: TextSigns, _ manner: Manner
-    ) -> Damage? {
         guard let first = text.first else { return nil }
         if first == UInt8(ascii: "#"), let damage = errorCell(text) { return damage }
         if first &- 48 <= 9 || first == UInt8(ascii: "-"), isShortened(text) { return .shortened }
@@ -52,7 +39,13 @@ package enum Damage: Hashable, Sendable {
             if scalars.contains("\u{FFFD}") { return .lostLetters }
             if signs.contains(.question), hasLostLetters(scalars, manner) { return .lostLetters }
         }
-        return manner == .name && isNoName(text) ? .noName : nil
+        if manner == .name, isNoName(text) { return .noName }
+        if isMissingValue(text, manner) { return .missingValue }
+        guard manner == .number, (5...19).contains(text.count),
+            text.contains(where: { $0 == UInt8(ascii: "-") || $0 == UInt8(ascii: ".") }),
+            text.count(where: { $0 &- 48 <= 9 }) <= 2 || text.count == 10 || text.count == 19
+        else { return nil }
+        return Spelling.isDateOfSpreadsheet(String(decoding: text, as: UTF8.self)) ? .becameDate : nil
     }
 
     /// Recognises a digit, an optional fraction, `E`, a sign and the exponent. Spreadsheets always write the sign.

@@ -1,5 +1,5 @@
-// Keys by which persons are recognised and found from level 4 on. Groups at level 3 use `Names.fold`. Voters store
-// hashes of these keys, so any change of a key needs a new level, at which all subjects are derived again.
+// Keys by which persons are recognised and found. The centre stores hashes of these keys, so a change of a key needs a
+// migration step that derives all subjects again.
 
 extension Names {
     /// Returns a key that is equal for the usual spellings of one name: Ләззат, Ляззат and Lyazzat. It has only the

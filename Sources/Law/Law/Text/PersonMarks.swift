@@ -224,7 +224,7 @@ extension PersonMarks {
 /// Terms for an index of texts. If `isPersonIdentified` is true, the text and the person share a term.
 ///
 /// A term is a number, a date, or the first letters of two neighbouring words. Single names would select too many
-/// texts. The centre's voters store hashes of these terms, so a change needs a new feature level.
+/// texts. The centre stores hashes of these terms, so a change needs a migration step.
 extension PersonMarks {
     /// Letters of a search key that all declined forms share.
     private static let prefixLetters = 3

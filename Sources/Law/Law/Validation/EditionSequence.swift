@@ -14,14 +14,9 @@ struct EditionSequence {
     private var before: Edition { earlier.first ?? base.editions[0] }
     private var ending: String { "\"to\":\"\(edition.from.adding(days: -1).text)\"" }
 
-    /// Finds the defects for which voters below level 5 refuse an edition. They compare it with earlier ones only.
-    func formerDefects() -> [CatalogueDefect] {
-        changedFields(among: [before], withMembers: false) + removedCodes(of: earlier.reversed()) + removedRules()
-    }
-
     /// - Parameter today: nil if no later edition can be replaced any more.
     func defects(on today: Day?) -> [CatalogueDefect] {
-        var found = changedFields(among: earlier + later, withMembers: true)
+        var found = changedFields(among: earlier + later)
         found += removedCodes(of: earlier.reversed()) + removedRules()
         if let previous = earlier.first { found += removedKinds(of: previous) }
         found += replacementDefects().filter { !found.contains($0) }
@@ -44,7 +39,7 @@ struct EditionSequence {
             guard let own = edition.kind(kind.code).map({ FieldMeanings($0) }) else { continue }
             let others = earlier.compactMap { $0.kind(kind.code) }.map { FieldMeanings($0) }
             for field in FieldMeanings(kind).fields where !own.has(field) {
-                // Editions from before level 5 can contradict each other. The earlier one then decides.
+                // Stored editions can contradict each other. The earlier one then decides.
                 guard others.first(where: { $0.knows(field) })?.has(field) ?? true else { continue }
                 found.append(
                     CatalogueDefect(
@@ -77,18 +72,18 @@ struct EditionSequence {
 
     // MARK: Fields
 
-    fileprivate var contradictsEarlierFields: Bool { !changedFields(among: earlier, withMembers: true).isEmpty }
+    fileprivate var contradictsEarlierFields: Bool { !changedFields(among: earlier).isEmpty }
 
     /// Finds fields whose number, path, type or place differs from that in another edition.
     ///
     /// - Parameter others: for each field, the first of these editions that has its number or its path decides.
-    private func changedFields(among others: [Edition], withMembers: Bool) -> [CatalogueDefect] {
+    private func changedFields(among others: [Edition]) -> [CatalogueDefect] {
         var found: [CatalogueDefect] = []
         for kind in edition.kinds {
             let file = kind.code + ".json"
-            var open = FieldMeanings(kind, withMembers: withMembers).fields
+            var open = FieldMeanings(kind).fields
             for other in others where !open.isEmpty {
-                guard let held = other.kind(kind.code).map({ FieldMeanings($0, withMembers: withMembers) }) else {
+                guard let held = other.kind(kind.code).map({ FieldMeanings($0) }) else {
                     continue
                 }
                 let source = other === before ? "" : " (edition of \(other.from.text))"
@@ -139,9 +134,7 @@ struct EditionSequence {
     private func removedRules() -> [CatalogueDefect] {
         var found: [CatalogueDefect] = []
         let before = before
-        // An edition that the first release exported lacks the rules of later releases. That is no defect if the
-        // edition before is the program's own. After an enacted edition with these rules, the first release refuses an
-        // edition without them, too.
+        // An edition that could not be renewed can lack the later rules of the program's own edition. It borrows them.
         let isOwn = EditionSource.ownDays.contains(before.from)
         for rule in before.rules
         where edition.rule(rule.code) == nil && !rule.isBorrowed && !(isOwn && Edition.laterRules.contains(rule.code)) {
@@ -190,10 +183,10 @@ private struct FieldMeanings {
     private var byNumber: [FieldNumber: Int] = [:]
     private var byPath: [String: Int] = [:]
 
-    init(_ kind: CardKind, withMembers: Bool = true) {
+    init(_ kind: CardKind) {
         for field in kind.fields {
             fields.append(field)
-            for var member in withMembers ? field.members : [] {
+            for var member in field.members {
                 member.path = field.path + "." + member.path
                 fields.append(member)
             }

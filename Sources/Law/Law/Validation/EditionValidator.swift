@@ -20,9 +20,8 @@ package struct EditionValidator {
         self.changed = changed
     }
 
-    /// Checks a committed edition. All voters must come to the same result, so a change of this function needs a new
-    /// level. Examples are not checked again: the rules for documents grow with each release, and the centre checked
-    /// the examples before it proposed the edition.
+    /// Checks a committed edition. Examples are not checked again: the centre checked them before it proposed the
+    /// edition.
     ///
     /// - Throws: the first defect.
     package func requireSound() throws(CatalogueDefect) {
@@ -33,7 +32,8 @@ package struct EditionValidator {
     /// stricter than for enacted editions: names must be valid as columns and files, and every file and member must
     /// have an effect.
     package func defects() -> [CatalogueDefect] {
-        if case let renewed = source.renewed(to: base.level).source, renewed.level > source.level {
+        if source.isOfLaterRelease { return [laterReleaseDefect] }
+        if let renewed = source.renewedIfPossible {
             let forgotten = (try? source.load()).map(forgottenRules) ?? []
             return forgotten + EditionValidator(source: renewed, base: base, changed: changed, today: today).defects()
         }
@@ -67,6 +67,14 @@ package struct EditionValidator {
         return found + soundness(isCommitted: false).filter { !found.contains($0) }
     }
 
+    /// The program would read the members of a later release in another way, or not at all.
+    private var laterReleaseDefect: CatalogueDefect {
+        CatalogueDefect(
+            file: "envelope.json", place: line(of: "\"level\"", in: "envelope.json"),
+            reason: "the edition was exported by release \(source.level), which is later than this program",
+            remedy: "upgrade the centre first, or export the edition from this centre and repeat the changes")
+    }
+
     /// Finds defects that prevent the use of an edition, up to the first one that stops loading.
     private func soundness(isCommitted: Bool) -> [CatalogueDefect] {
         var found = dates()
@@ -82,8 +90,7 @@ package struct EditionValidator {
                 found += contents(of: edition)
                 found += shares(of: edition)
                 found += units(of: edition)
-                let isFormer = isCommitted && base.level < 5
-                found += isFormer ? line(of: edition).formerDefects() : line(of: edition).defects(on: today)
+                found += line(of: edition).defects(on: today)
             }
         } catch {
             found.append(error)
@@ -93,15 +100,12 @@ package struct EditionValidator {
 
     private func dates() -> [CatalogueDefect] {
         guard base.editions.contains(where: { $0.from == source.from }) else { return [] }
-        let hasBegun = today.map { source.from <= $0 } ?? true
-        guard hasBegun || base.level < 5 else { return [] }
+        guard today.map({ source.from <= $0 }) ?? true else { return [] }
         return [
             CatalogueDefect(
                 file: "edition.json", place: line(of: "\"from\"", in: "edition.json"),
                 reason: "there is an edition from \(source.from.text) already",
-                remedy: hasBegun
-                    ? "begin the new edition on another day; an edition in force is never changed"
-                    : "begin the new edition on another day, or replace that one when the centre works at level 5")
+                remedy: "begin the new edition on another day; an edition in force is never changed")
         ]
     }
 
@@ -232,29 +236,6 @@ package struct EditionValidator {
 
     // MARK: Beside other editions
 
-    /// Finds account rules of an earlier release that were changed in `rules`, but not in `rules_2`, which comes first.
-    private func forgottenRules(of edition: Edition) -> [CatalogueDefect] {
-        let released = try? ReleasedLaw.catalogue(at: 3).edition(on: edition.from).accountTypes
-        var found: [CatalogueDefect] = []
-        for type in edition.accountTypes {
-            guard let own = type.former, let earlier = released?.first(where: { $0.code == type.code })?.former else {
-                continue
-            }
-            for kind in Set(own.later.map(\.rule.kind)).sorted() {
-                guard own.rules(for: [kind]) != earlier.rules(for: [kind]),
-                    own.later.filter({ $0.rule.kind == kind }) == earlier.later.filter({ $0.rule.kind == kind })
-                else { continue }
-                found.append(
-                    CatalogueDefect(
-                        file: "account_types.json",
-                        place: line(of: "\"code\":\"\(type.code)\"", in: "account_types.json"),
-                        reason: "account type \(type.code) has a change for \(kind) in rules and none in rules_2",
-                        remedy: "make the change in rules_2, too: it replaces rules"))
-            }
-        }
-        return found
-    }
-
     private func line(of edition: Edition) -> EditionSequence {
         EditionSequence(edition: edition, base: base, line: line(of:in:))
     }
@@ -262,7 +243,7 @@ package struct EditionValidator {
     /// Lists sentences about changes that do not last, because a neighbouring edition undoes them. They are no defects.
     package func remarks() -> [String] {
         // An edition that does not load has a defect instead.
-        (try? source.renewed(to: base.level).source.load()).map { line(of: $0).remarks() } ?? []
+        (try? source.renewed().source.load()).map { line(of: $0).remarks() } ?? []
     }
 
     // MARK: Lines

@@ -109,7 +109,7 @@ extension EditionValidator {
     }
 
     /// Returns the pairs of codes in which the table of the second card has the name of a table or an index of the
-    /// first. The feed names tables by the code in small letters, and so does the centre below level 5.
+    /// first. The feed names tables by the code in small letters.
     private func sharedTables(among kinds: [CardKind]) -> [[String]] {
         // PostgreSQL cuts a name after 63 bytes, and the prefix `fact_` has 5.
         func name(_ code: String) -> String {
@@ -119,10 +119,7 @@ extension EditionValidator {
         var pairs: Set<[String]> = []
         for kind in kinds {
             for other in codes[name(kind.code)] ?? [] where other > kind.code { pairs.insert([kind.code, other]) }
-            let days = kind.factColumns.filter { $0.storage == .day }.map { "\($0.path.field)" }
-            for index in base.level < 5 ? ["pkey", "day", "late"] + days : ["pkey"] {
-                for other in codes[name(kind.code) + "_" + index] ?? [] { pairs.insert([kind.code, other]) }
-            }
+            for other in codes[name(kind.code) + "_pkey"] ?? [] { pairs.insert([kind.code, other]) }
         }
         return pairs.sorted { $0.lexicographicallyPrecedes($1) }
     }

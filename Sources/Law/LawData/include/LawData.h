@@ -19,7 +19,7 @@ size_t esep_law_file_count(void);
 struct esep_law_file esep_law_file_at(size_t position);
 
 /// Files of earlier releases that differ from those of the next one, and how many there are. In the place of the
-/// edition: the release, `4`, `3`, or `1` for clusters that began with 0.1.0. A file of length 0 did not exist.
+/// edition: the level, or `1` for clusters that began with 0.1.0. A file of length 0 did not exist.
 size_t esep_released_file_count(void);
 struct esep_law_file esep_released_file_at(size_t position);
 

@@ -10,8 +10,12 @@ struct EditionRenewal {
     let present: [String: SourceFile]
     /// Texts that the nation changed: `rules.json V303`.
     private(set) var kept: [String] = []
+    /// Members that count as unchanged if the edition lacks them. The nation has removed any other missing member.
+    private let optional: Set<String>
 
-    init(released: [String: SourceFile], present: [String: SourceFile]) {
+    /// - Parameter level: level of `released`.
+    init(level: Int, released: [String: SourceFile], present: [String: SourceFile]) {
+        optional = level < 7 ? Self.later : []
         self.released = released
         self.present = present
     }
@@ -47,8 +51,8 @@ struct EditionRenewal {
     private mutating func text(
         _ own: Cell, _ old: Cell?, _ new: Cell, _ place: String
     ) throws(CatalogueDefect) -> String {
-        if let old, try Self.isSame(own, old) { return new.written }
-        if try Self.isSame(own, new) { return new.written }
+        if let old, try Self.isSame(own, old, mayLack: optional) { return new.written }
+        if try Self.isSame(own, new, mayLack: optional) { return new.written }
         guard own.node.kind == .object, new.node.kind == .object,
             try own.members().contains(where: {
                 (Self.names[$0.name] != nil || $0.name == "causes") && $0.value.isArray
@@ -69,7 +73,8 @@ struct EditionRenewal {
             }
             let before = oldMembers.first { $0.name == name }?.value
             guard let after = newMembers.first(where: { $0.name == name })?.value else {
-                if try before.map({ before throws(CatalogueDefect) in try !Self.isSame(value, before) }) ?? true {
+                if try before.map({ before throws(CatalogueDefect) in try !Self.isSame(value, before, mayLack: optional)
+                }) ?? true {
                     add(name, value.written)
                 }
                 continue
@@ -84,7 +89,7 @@ struct EditionRenewal {
         }
         for (name, value) in newMembers where name != "causes" {
             let isNew = try !own.members().contains { $0.name == name } && !oldMembers.contains { $0.name == name }
-            if isNew || (Self.later.contains(name) && own.member(named: name) == nil) { add(name, value.written) }
+            if isNew || (optional.contains(name) && own.member(named: name) == nil) { add(name, value.written) }
         }
         return "{" + members.joined(separator: ",\n") + "}"
     }
@@ -175,7 +180,10 @@ struct EditionRenewal {
         ) throws(CatalogueDefect) -> Bool {
             let (left, right) = (left.filter { $0.kind == kind }, right.filter { $0.kind == kind })
             guard left.count == right.count else { return false }
-            for (one, other) in zip(left, right) where try !isSame(one.cell, other.cell) { return false }
+            for (one, other) in zip(left, right) where try !isSame(one.cell, other.cell, mayLack: EditionRenewal.later)
+            {
+                return false
+            }
             return true
         }
 
@@ -188,24 +196,26 @@ struct EditionRenewal {
         }
     }
 
-    /// True if two values are equal. Members that release 0.1.0 did not have can be missing in the first one.
-    private static func isSame(_ own: Cell, _ other: Cell) throws(CatalogueDefect) -> Bool {
+    /// True if two values are equal. The first one can lack the members `mayLack`.
+    private static func isSame(_ own: Cell, _ other: Cell, mayLack: Set<String>) throws(CatalogueDefect) -> Bool {
         guard own.node.kind == other.node.kind else { return false }
         switch own.node.kind {
         case .object:
             let (left, right) = (try own.members(), try other.members())
             for (name, value) in left {
-                guard let match = right.first(where: { $0.name == name })?.value, try isSame(value, match) else {
+                guard let match = right.first(where: { $0.name == name })?.value,
+                    try isSame(value, match, mayLack: mayLack)
+                else {
                     return false
                 }
             }
             return right.allSatisfy { member in
-                later.contains(member.name) || left.contains { $0.name == member.name }
+                mayLack.contains(member.name) || left.contains { $0.name == member.name }
             }
         case .array:
             let (left, right) = (try own.elements(), try other.elements())
             guard left.count == right.count else { return false }
-            for (one, other) in zip(left, right) where try !isSame(one, other) { return false }
+            for (one, other) in zip(left, right) where try !isSame(one, other, mayLack: mayLack) { return false }
             return true
         case .string: return try own.text() == other.text()
         default: return own.written == other.written

@@ -1,24 +1,20 @@
 import LawData
 
-/// The program's own editions as earlier releases apply them. A group at level 6 has voters of release 6.0.0, which
-/// must derive equal rows. A territory works at level 3 while its centre does.
+/// The texts of the program's own editions in earlier releases: the base from which `EditionRenewal` tells the nation's
+/// changes from those of a release. No node applies them.
 ///
 /// `LawData/Released` has the files that differ from those of the next level.
 package enum ReleasedLaw {
-    /// The cards with which a cluster began (`NodeConfiguration.catalogueLevel`). They matter below level 4 only.
+    /// The release with which a cluster began. Its text differs at level 3 only.
     package enum Beginning: Sendable, CaseIterable {
         /// Release 0.1.0.
         case first
         /// Any later release.
         case later
-
-        package init(catalogueLevel: UInt8?) {
-            self = catalogueLevel ?? 1 > 1 ? .later : .first
-        }
     }
 
     /// Level of the text in `LawData/Editions`.
-    package static let presentLevel = 7
+    package static let presentLevel = 8
 
     /// Returns the files of a release that differ from those of the next one. A file without content did not exist.
     private static func files(ofRelease release: String) -> [String: [UInt8]] {
@@ -49,36 +45,11 @@ package enum ReleasedLaw {
         }
     }
 
-    /// Returns the editions at a level below the present one, before an enacted edition is added.
+    /// Loads the editions at a level.
     package static func catalogue(at level: Int, of beginning: Beginning = .later) throws(CatalogueDefect) -> Catalogue
     {
-        switch level {
-        case 6...: try sixth.get()
-        case 5: try fifth.get()
-        case 4: try fourth.get()
-        default: try (beginning == .first ? first : third).get()
-        }
+        var editions: [Edition] = []
+        for source in sources(at: level, of: beginning) { editions.append(try source.load()) }
+        return Catalogue(editions: editions)
     }
-
-    // Each is loaded once in a process, and only if it is needed.
-    private static let first = load(sources(at: 3, of: .first))
-    private static let third = load(sources(at: 3))
-    private static let fourth = load(sources(at: 4))
-    private static let fifth = load(sources(at: 5))
-    private static let sixth = load(sources(at: 6))
-
-    private static func load(_ sources: [EditionSource]) -> Result<Catalogue, CatalogueDefect> {
-        do throws(CatalogueDefect) {
-            var editions: [Edition] = []
-            for source in sources { editions.append(try source.load()) }
-            return .success(Catalogue(editions: editions))
-        } catch {
-            return .failure(error)
-        }
-    }
-}
-
-extension Catalogue {
-    /// Level of the program's own editions in this catalogue.
-    package var level: Int { editions[0].level }
 }
