@@ -1,5 +1,5 @@
-/// Code of a notice that tells a territory whether it still receives the entries of a record, from level 7 on. The
-/// notice's text is the packed address of the record.
+/// Code of a notice that tells a territory whether it still receives the entries of a record. The notice's text
+/// is the packed address of the record.
 package enum HoldingNotice: String {
     case released, regained
 }

@@ -1,24 +1,13 @@
 package import Law
 package import Records
 import Vault
-import Wire
 
 extension NationLaw {
-    /// True if `RecordMerge` merges records, and cards with one id and different content are always separate records.
-    package var detectsAllConflicts: Bool { level >= .sixth }
-
-    /// Merges the stored documents of a record by the rules in force.
+    /// Merges the stored documents of a record.
     package func view<Document: OpenedDocument>(
         of documents: [Document], as kind: CardKind, isSuspect: (Document) -> Bool
     ) -> Records.RecordView {
-        let resolved = documents.resolvingNames
-        if detectsAllConflicts { return resolved.merged(as: kind, isSuspect: isSuspect) }
-        var state = RecordState()
-        for one in resolved {
-            state.apply(
-                one.entry, at: one.at, stamp: one.stamp, suspect: isSuspect(one), opened: one.opened.flatMap(\.writes))
-        }
-        return state.view(isSet: kind.accumulates)
+        documents.resolvingNames.merged(as: kind, isSuspect: isSuspect)
     }
 }
 

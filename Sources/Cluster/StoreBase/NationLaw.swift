@@ -3,7 +3,7 @@ package import Law
 package import Records
 import Synchronization
 package import Vault
-package import Wire
+import Wire
 
 /// Law that a node applies: the program's editions, changed by the nation's decisions in their order. Each start
 /// applies the decisions again. The type is a value, so an undone turn only drops its copy.
@@ -32,12 +32,6 @@ package struct NationLaw: Sendable {
     private var authorities: [SenderKey]
     /// Keys that each replacement has ended.
     private var earlierAuthorities: [[SenderKey]] = []
-    /// Highest level of the node. Later decisions have no effect, as with an older program.
-    private let highest: Level
-    /// The program's own editions at the newest level.
-    private let present: Catalogue
-    /// Texts of the enacted editions, until the newest level is in force.
-    private var enactedTexts: [EditionText] = []
     /// Editions that `prepare(for:)` has loaded and that no decision has enacted yet.
     private var prepared: [PreparedEdition] = []
 
@@ -67,60 +61,26 @@ package struct NationLaw: Sendable {
 
     /// - Parameters:
     ///   - catalogue: the program's own editions.
-    ///   - level: level in force. Below the newest one, the editions of its release hold until `raise(to:)`.
-    ///   - beginning: cards with which the cluster began.
     ///   - authorities: keys that may sign decisions until one replaces the authority. Without keys, every decision is
     ///     refused.
-    package init(
-        catalogue: Catalogue, at level: Level = .newest, beginning: ReleasedLaw.Beginning = .later, cluster: [UInt8],
-        authorities: [SenderKey], highest: Level = .newest
-    ) {
-        self.highest = highest
-        present = catalogue
-        self.level = max(level, .third)
-        self.catalogue = Self.own(at: level, of: beginning, present: catalogue)
+    package init(catalogue: Catalogue, cluster: [UInt8], authorities: [SenderKey]) {
+        self.catalogue = catalogue
         self.cluster = cluster
         self.authorities = authorities
     }
 
-    /// Level whose texts are in force. Levels 1 and 2 have those of level 3.
-    package private(set) var level: Level
-
-    private static func own(at level: Level, of beginning: ReleasedLaw.Beginning, present: Catalogue) -> Catalogue {
-        guard level < .newest else { return present }
-        do throws(CatalogueDefect) {
-            return try ReleasedLaw.catalogue(at: Int(level.number), of: beginning)
-        } catch {
-            // The files are a part of the program. Another law in their place would make voters differ.
-            preconditionFailure("the law of level \(level.number) does not load: \(error)")
-        }
-    }
-
-    /// Puts a level in force: the program's editions of that level hold, and enacted ones take their texts.
-    package mutating func raise(to raised: Level) {
-        guard raised > level else { return }
-        level = raised
-        catalogue = Self.own(at: level, of: .later, present: present)
-        for (place, text) in enactedTexts.enumerated() {
-            let (source, kept) = Self.source(of: text, at: level)
-            // The text was valid when it was enacted, and a renewed one is only used if it loads.
-            if let edition = try? source.load() { catalogue = catalogue.adding(edition) }
-            enacted[place].kept = kept
-        }
-        if level >= .newest { enactedTexts = [] }
-        addLost { _ in true }
-        generation += 1
-    }
+    /// First days of the editions that keep the text of an earlier release, because the present text does not fit the
+    /// nation's changes.
+    package var unrenewed: [Day] { catalogue.editions.filter(\.isOfEarlierRelease).map(\.from) }
 
     /// Loads the editions in these decisions on several threads. A start applies all decisions one after the other, and
     /// after ten years many of them have an edition.
     package mutating func prepare(for decisions: [Decision]) {
         let texts = decisions.compactMap { if case .editionEnacted(let text) = $0.matter { text } else { nil } }
         guard texts.count > 1 else { return }
-        let level = level
         let loaded = Mutex<[PreparedEdition]>([])
         DispatchQueue.concurrentPerform(iterations: texts.count) { place in
-            let (source, kept) = Self.source(of: texts[place], at: level)
+            let (source, kept) = Self.source(of: texts[place])
             // A defect is reported when the decision is applied.
             guard let edition = try? RecentEditions.load(source) else { return }
             loaded.withLock { $0.append(PreparedEdition(text: texts[place], kept: kept, edition: edition)) }
@@ -128,47 +88,90 @@ package struct NationLaw: Sendable {
         prepared = loaded.withLock { $0 }
     }
 
-    /// Returns the files of an enacted edition as they hold at a level.
-    package static func source(of text: EditionText, at level: Level) -> (source: EditionSource, kept: [String]) {
-        EditionSource(text).renewed(to: Int(level.number))
+    /// Returns the files of an enacted edition, renewed to the present text as far as it fits.
+    package static func source(of text: EditionText) -> (source: EditionSource, kept: [String]) {
+        EditionSource(text).renewed()
     }
 
-    /// Applies a decision, or throws the reason why it has no effect.
+    /// Checks and applies a new decision of the centre, or throws the reason why it has no effect.
     ///
     /// - Parameters:
     ///   - proven: true if the centre has accepted the edition in the decision before. It is then only loaded.
-    ///   - isVerified: true if an earlier run has verified the signature (`VerifiedDecisions`).
+    ///   - isVerified: true if the caller has verified the signature.
     ///   - today: editions that begin later can be replaced. Nil if none can.
     package mutating func take(
         _ decision: Decision, proven: Bool = false, isVerified: Bool = false, on today: Day? = nil
     ) throws(Refusal) {
-        guard isVerified || isSigned(decision, by: authorities) else {
-            if isSigned(decision) {
-                // The leader signs with its former key until it restarts with the new one.
-                throw Refusal(
-                    code: "decision-signature",
-                    reason: "an earlier authority has signed the decision, because the nodes are changing to a new one",
-                    remedy: "try again in a minute")
-            }
+        if !isVerified { try requireSignature(of: decision) }
+        try check(decision)
+        if !proven, let text = decision.editionText { try requireSound(text, on: today) }
+        try apply(decision)
+    }
+
+    /// Applies a stored decision that had effect in this store. Only its signature is checked, so a stricter check of
+    /// new decisions cannot remove its effect.
+    ///
+    /// - Parameter isVerified: true if an earlier run has verified the signature (`VerifiedDecisions`).
+    package mutating func replay(_ decision: Decision, isVerified: Bool = false) throws(Refusal) {
+        if !isVerified { try requireSignature(of: decision) }
+        try apply(decision)
+    }
+
+    /// Applies a decision that the centre has accepted, and that has had no effect at this territory yet. The centre
+    /// can have checked it by the rules of an earlier release, so only its signature and its order are checked.
+    package mutating func takeFromCentre(_ decision: Decision) throws(Refusal) {
+        try requireSignature(of: decision)
+        try requireCurrent(decision.matter)
+        if case .personal(let act) = decision.matter, !followsInOrder(act) { try requireAllowed(act) }
+        try apply(decision)
+    }
+
+    private func requireSignature(of decision: Decision) throws(Refusal) {
+        guard !isSigned(decision, by: authorities) else { return }
+        if isSigned(decision) {
+            // The leader signs with its former key until it restarts with the new one.
             throw Refusal(
-                code: "decision-signature", reason: "the decision is not signed by this cluster's authority",
-                remedy: "make it at the centre, with `esep catalogue enact` or `esep sender`")
+                code: "decision-signature",
+                reason: "an earlier authority has signed the decision, because the nodes are changing to a new one",
+                remedy: "try again in a minute")
         }
+        throw Refusal(
+            code: "decision-signature", reason: "the decision is not signed by this cluster's authority",
+            remedy: "make it at the centre, with `esep catalogue enact` or `esep sender`")
+    }
+
+    /// Throws if a new decision is not allowed.
+    private func check(_ decision: Decision) throws(Refusal) {
         guard !decision.act.number.isEmpty else {
             throw Refusal(
                 code: "decision-act", reason: "the act has no number", remedy: "give the act's number with --act")
         }
-        try requireLevel(decision.matter.level)
-        if case .editionEnacted(let text) = decision.matter { try enact(text, decision.act, proven: proven, on: today) }
         if case .reportPlaced(let report) = decision.matter, placed.lacksNote(report) {
             throw Refusal(
                 code: "V906", reason: "\(report.form) of \(report.period) was placed with other figures",
                 remedy: "say with --note why they changed")
         }
         try requireCurrent(decision.matter)
-        if case .personal(let act) = decision.matter, let refusal = personal.refusal(of: act) {
-            throw Refusal(code: refusal.code, reason: refusal.reason, remedy: refusal.remedy)
+        if case .personal(let act) = decision.matter { try requireAllowed(act) }
+    }
+
+    private func requireAllowed(_ act: PersonalAct) throws(Refusal) {
+        guard let refusal = personal.refusal(of: act) else { return }
+        throw Refusal(code: refusal.code, reason: refusal.reason, remedy: refusal.remedy)
+    }
+
+    /// True if an order opens the next restriction case, or continues a case from its present state.
+    private func followsInOrder(_ act: PersonalAct) -> Bool {
+        switch act.verb {
+        case .block, .hold: act.number == personal.next
+        case .unblock, .destroy: personal.matters[act.number]?.state == .blocked
+        case .release: personal.matters[act.number]?.state == .held
         }
+    }
+
+    /// - Throws: only if the decision has an edition that does not load. The law is then unchanged.
+    private mutating func apply(_ decision: Decision) throws(Refusal) {
+        if let text = decision.editionText { try enact(text, decision.act) }
         senders.apply(decision)
         placed.apply(decision)
         successions.apply(decision)
@@ -230,37 +233,33 @@ package struct NationLaw: Sendable {
             remedy: "look at the present state, then repeat the command if it is still needed")
     }
 
-    private func requireLevel(_ level: Level) throws(Refusal) {
-        guard level > max(highest, self.level) else { return }
-        throw Refusal(
-            code: "level", reason: "it needs level \(level.number), and this node is held at level \(highest.number)",
-            remedy: "start the node without --highest-level")
+    private func requireSound(_ text: EditionText, on today: Day?) throws(Refusal) {
+        let source = EditionSource(text)
+        // The log can hold an edition that an earlier release has checked. Territories can have its cards already.
+        guard !source.isOfEarlierRelease else { return }
+        do throws(CatalogueDefect) {
+            try EditionValidator(source: source, base: catalogue, today: today).requireSound()
+        } catch {
+            throw Refusal(code: "edition", reason: error.sentence, remedy: error.remedy)
+        }
     }
 
-    private mutating func enact(_ text: EditionText, _ act: Decision.Act, proven: Bool, on today: Day?) throws(Refusal)
-    {
+    private mutating func enact(_ text: EditionText, _ act: Decision.Act) throws(Refusal) {
         let (kept, edition): ([String], Edition)
-        if proven, let place = prepared.firstIndex(where: { $0.text == text }) {
+        if let place = prepared.firstIndex(where: { $0.text == text }) {
             let ready = prepared.remove(at: place)
             (kept, edition) = (ready.kept, ready.edition)
         } else {
-            (kept, edition) = try load(text, proven: proven, on: today)
+            (kept, edition) = try load(text)
         }
         catalogue = catalogue.adding(edition)
         enacted.append(Enacted(from: text.from, act: act, kept: kept))
-        if level < .newest { enactedTexts.append(text) }
         addLost { $0 == text.from }
     }
 
-    private func load(_ text: EditionText, proven: Bool, on today: Day? = nil) throws(Refusal) -> (
-        kept: [String], edition: Edition
-    ) {
-        let (source, kept) = Self.source(of: text, at: level)
-        // An edition of an earlier level was valid in its group. A node that joins today must not refuse it for lacking
-        // what came later.
-        let isProven = proven || EditionSource(text).level < level.number
+    private func load(_ text: EditionText) throws(Refusal) -> (kept: [String], edition: Edition) {
+        let (source, kept) = Self.source(of: text)
         do throws(CatalogueDefect) {
-            if !isProven { try EditionValidator(source: source, base: catalogue, today: today).requireSound() }
             return (kept, try RecentEditions.load(source))
         } catch {
             throw Refusal(code: "edition", reason: error.sentence, remedy: error.remedy)
@@ -277,7 +276,7 @@ extension NationLaw {
         for decision in decisions where isSigned(decision, orBy: replacements) {
             if let change = decision.authorityChange { replacements.append(change) } else { signed.append(decision) }
         }
-        if level >= .sixth, !signed.isEmpty { keepAccess(signed) }
+        if !signed.isEmpty { keepAccess(signed) }
         lost += signed.filter { $0.editionText != nil }
         guard !lost.isEmpty else { return }
         addLost { _ in true }
@@ -308,7 +307,7 @@ extension NationLaw {
         for decision in lost {
             if let text = decision.editionText, isWanted(text.from) {
                 // This program has no cards of an edition that it cannot load.
-                guard let edition = try? load(text, proven: true).edition, !catalogue.readsCards(of: edition) else {
+                guard let edition = try? load(text).edition, !catalogue.readsCards(of: edition) else {
                     continue
                 }
                 catalogue = catalogue.adding(edition)
@@ -320,13 +319,13 @@ extension NationLaw {
 
     /// Returns true if the catalogue can read every card that was registered under an edition.
     package func readsCards(of text: EditionText) -> Bool {
-        (try? load(text, proven: true).edition).map(catalogue.readsCards) ?? false
+        (try? load(text).edition).map(catalogue.readsCards) ?? false
     }
 
     /// Throws if an edition that unites two others has a defect.
     package func requireSound(uniting text: EditionText) throws(Refusal) {
         do throws(CatalogueDefect) {
-            try EditionValidator(uniting: Self.source(of: text, at: level).source, in: catalogue).requireSound()
+            try EditionValidator(uniting: Self.source(of: text).source, in: catalogue).requireSound()
         } catch {
             throw Refusal(code: "edition", reason: error.sentence, remedy: error.remedy)
         }
@@ -334,7 +333,7 @@ extension NationLaw {
 
     /// Throws if an edition could not read the cards of the edition that has the same first day.
     package func requireReplaceable(by text: EditionText) throws(Refusal) {
-        guard let defect = catalogue.defect(ofReplacingBy: try load(text, proven: true).edition) else { return }
+        guard let defect = catalogue.defect(ofReplacingBy: try load(text).edition) else { return }
         throw Refusal(code: "edition", reason: defect.sentence, remedy: defect.remedy)
     }
 }
@@ -358,47 +357,5 @@ extension EditionSource {
     package var text: EditionText {
         EditionText(
             from: from, files: files.keys.sorted().map { EditionText.File(name: $0, bytes: files[$0] ?? []) })
-    }
-}
-
-/// Law in force at a node, readable from any thread. Only its owner replaces it, always as a whole.
-package final class LawInForce: Sendable {
-    private let held: Mutex<NationLaw>
-
-    package init(_ law: NationLaw) {
-        held = Mutex(law)
-    }
-
-    package var current: NationLaw { held.withLock { $0 } }
-    package var catalogue: Catalogue { held.withLock { $0.catalogue } }
-    package var generation: Int { held.withLock { $0.generation } }
-
-    package func replace(with law: NationLaw) {
-        held.withLock { $0 = law }
-    }
-
-    /// Puts a level of the centre's group in force at a territory.
-    package func raise(to level: Level) {
-        held.withLock { $0.raise(to: level) }
-    }
-
-    /// Applies a decision that the centre has sent. The centre has compared an edition with the others, and the
-    /// territory's catalogue can differ by lost ones.
-    ///
-    /// - Returns: reason why the decision has no effect; the law is then unchanged. Nil if the decision was applied.
-    package func refusal(of decision: Decision) -> NationLaw.Refusal? {
-        // Loading an edition takes milliseconds, so it happens outside the lock. Only the owner writes.
-        var law = current
-        do throws(NationLaw.Refusal) {
-            try law.take(decision, proven: true)
-        } catch {
-            return error
-        }
-        held.withLock { held in
-            // The level can rise at the same time.
-            law.raise(to: held.level)
-            held = law
-        }
-        return nil
     }
 }

@@ -4,7 +4,7 @@ package struct RenumberingNotice: Hashable, Sendable {
 
     package var index: UInt64
     package var formerNumber: String
-    /// Author of the document, and the leader's time in Unix milliseconds. Both are nil below level 7.
+    /// Author of the document, and the leader's time in Unix milliseconds. A stored notice can lack both.
     package var author: UInt32?
     package var milliseconds: UInt64?
 

@@ -18,7 +18,7 @@ package struct StepBasis: Hashable, Sendable {
                 $0.entry.sender + "/" + $0.entry.document
             }
             lines = corrections.flatMap { name, copies in
-                // A retry is no new version. Stored digests count each copy from below level 6.
+                // A retry is no new version. Stored digests count each copy that names no seen entries.
                 let older = copies.count { $0.entry.writes.seenEntries.isEmpty }
                 return repeatElement(name, count: max(1, older, Set(copies.compactMap(\.contentDigest)).count))
             }.sorted()
