@@ -82,7 +82,7 @@ struct CancelledSubjectTests {
         for _ in others { #expect(try centre.says("3", of: "K1") == "WANTED") }
     }
 
-    @Test(arguments: [(true, true), (false, true), (false, false)])
+    @Test(arguments: [true, false], [true, false])
     func aDecisionAboutACancelledCardHoldsForTheRemarkAndTheSearchByNumber(isLink: Bool, isFirst: Bool) throws {
         let suspect = StoryCard.suspect("X0", isLink ? Self.brother : Self.short)
         let centre = try StoryCentre(.asWritten, [.search("K0", Self.full), suspect])
@@ -93,14 +93,65 @@ struct CancelledSubjectTests {
         #expect(try centre.says("3", of: "K0").hasPrefix("WANTED R306 CANCELLED") == isLink)
     }
 
-    /// This is a limit of level 7. The link changes no stored person, so voters do not check the notice again.
-    @Test func aLinkAfterTheCancellationGivesTheRemarkOnlyWhenTheNoticeIsCorrected() throws {
-        let centre = try StoryCentre(.asWritten, [.search("K0", Self.full), .suspect("X0", Self.brother)])
-        try centre.cancel("X0")
-        try decide(SubjectAct.link, at: centre)
+    /// Returns a centre with a notice `K0`, and cancelled suspect cards `X0`, `X1`, … in its case.
+    private func notice(cancelled: StatedPerson..., order: StoryCentre.Order = .asWritten) throws -> StoryCentre {
+        let suspects = cancelled.enumerated().map { StoryCard.suspect("X\($0)", $1) }
+        let centre = try StoryCentre(order, [.search("K0", Self.full)] + suspects)
+        for card in suspects { try centre.cancel(card.name) }
+        return centre
+    }
+
+    private func hasRemark(_ centre: StoryCentre) throws -> Bool {
+        try centre.says("3", of: "K0").hasPrefix("WANTED R306 CANCELLED")
+    }
+
+    /// These decisions change no stored person. The order of the cards decides which subject has the lower number.
+    @Test(arguments: [StoryCentre.Order.asWritten, .reversed])
+    func theRemarkFollowsEachDecisionAfterTheCancellation(order: StoryCentre.Order) throws {
+        let centre = try notice(cancelled: Self.brother, order: order)
         #expect(try centre.says("3", of: "K0") == "WANTED")
-        try centre.correct("K0", "started", to: "2025-03-04")
-        #expect(try centre.says("3", of: "K0").hasPrefix("WANTED R306 CANCELLED"))
+        for areSame in [true, false, true] {
+            try centre.decide("K0", "X0", areSame: areSame)
+            #expect(try hasRemark(centre) == areSame)
+        }
+    }
+
+    @Test func aLinkGivesTheRemarkToANoticeWithAnotherSpellingOfThePerson() throws {
+        let centre = try notice(cancelled: Self.brother)
+        try centre.send(.search("K1", Self.short, in: "75-K1"))
+        try centre.decide("K1", "X0", areSame: true)
+        #expect(try hasRemark(centre))
+    }
+
+    /// The newest answer counts, so the last link ends the answer that `K0` and `X0` are different persons.
+    @Test func aLinkOfTwoOtherCardsCanGiveTheRemarkBack() throws {
+        let centre = try notice(cancelled: Self.short)
+        try centre.send(.search("X1", Self.brother, in: "75-X1"))
+        try centre.cancel("X1")
+        try centre.decide("K0", "X0", areSame: false)
+        try centre.decide("K0", "X1", areSame: true)
+        #expect(try !hasRemark(centre))
+        try centre.decide("X0", "X1", areSame: true)
+        #expect(try hasRemark(centre))
+    }
+
+    @Test func aCancelledCardThatAnOfficialAssignsToThePersonGivesTheRemark() throws {
+        let centre = try notice(cancelled: Self.brother)
+        let fixture = centre.fixture
+        let card = try fixture.number(of: "X0")
+        let act = try SubjectAct.part([card], of: fixture.subject(of: "X0"), to: fixture.subject(of: "K0"))
+        #expect(try fixture.act(act) == .recorded && hasRemark(centre))
+        #expect(try fixture.act(.restore([card])) == .recorded && !hasRemark(centre))
+    }
+
+    /// Release 7 stored the link, but did not check the notice again.
+    @Test func aMigrationAddsTheRemarkThatAStoredLinkLacks() throws {
+        let centre = try notice(cancelled: Self.brother)
+        try centre.decide("K0", "X0", areSame: true)
+        try centre.fixture.edit("DELETE FROM finding WHERE code = 'R306'; DELETE FROM awaited WHERE code = 'R306'")
+        #expect(try !hasRemark(centre))
+        try centre.upgrade(from: 7)
+        #expect(try hasRemark(centre))
     }
 
     @Test func theCancelledCardOfABrotherJoinsThePersonOnlyAfterADecision() throws {

@@ -165,14 +165,16 @@ struct PersonDecisions: ApplyComponent {
         }
         try store(ended, isSame: false, at: at, named: pair)
         try settle(ended)
-        try deriveMatters(of: pair)
         return nil
     }
 
-    /// Derives the accounts of two different persons again, because a decision about one can have meant the other.
-    private func deriveMatters(of pair: SubjectBonds.Bond) throws {
+    /// Derives the accounts of these persons again, and of all whom answers join with them. An answer can change whom a
+    /// card means although it moves no subject, because a subject with only cancelled cards stays a person of its own.
+    private func deriveMatters(of subjects: [SubjectNumber]) throws {
         guard law.persons == .present else { return }
-        let anchors = try persons.members(of: [pair.first, pair.second]).flatMap {
+        var reached: Set<SubjectNumber> = []
+        for subject in subjects where !reached.contains(subject) { reached.formUnion(try joined(with: subject)) }
+        let anchors = try persons.members(of: reached).flatMap {
             try apply.records(of: $0, limit: Int(Int32.max), in: set)
         }
         for (place, anchor) in Set(anchors).sorted().enumerated() {
@@ -372,5 +374,6 @@ struct PersonDecisions: ApplyComponent {
         for pair in pairs { try questions.answer(pair) }
         let subjects = Set(pairs.flatMap { [$0.first, $0.second] }).sorted()
         try PersonGrouping(apply: apply, set: set).settle(subjects, by: nil)
+        try deriveMatters(of: subjects)
     }
 }
