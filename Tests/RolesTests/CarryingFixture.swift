@@ -28,8 +28,8 @@ struct CarryingBench {
     private var heard = (early: 0, late: 0)
 
     /// - Parameter copy: nil for a node that does not know the other seat.
-    init(copy: [[UInt8]]?, gathering: NumberRecovery? = nil, level: Level = .newest) throws {
-        centre = try CentreBench(gathering: gathering, territories: 2, level: level, highest: level)
+    init(copy: [[UInt8]]?, gathering: NumberRecovery? = nil) throws {
+        centre = try CentreBench(gathering: gathering, territories: 2)
         centre.give()
         self.copy = copy ?? []
         var state = Territory.genesis(of: Self.seat)

@@ -82,16 +82,11 @@ struct CarryingTests {
         #expect(!bench.centre.isClosed(owner) && !bench.centre.isClosed(bench.session))
     }
 
-    @Test func aNodeOfAnotherTerritoryOrLevelDeliversNothing() throws {
+    @Test func aNodeOfAnotherTerritoryDeliversNothing() throws {
         let end = CarryingBench.end(of: log)
         let whole = UplinkMessage.carried(
             BundledBatch(
                 author: 2, first: 1, previous: CarryingBench.end(of: []).digest, digest: end.digest, entries: log))
-        var older = try CarryingBench(copy: log, level: .fourth)
-        older.connect()
-        older.centre.give(.received(older.session, whole))
-        #expect(older.frontiers == [0, 1] && older.carried.isEmpty)
-
         var bench = try CentreBench(territories: 2) { $0[0].territory = "KZ-71" }
         bench.give()
         bench.link(owner, place: 1)

@@ -23,8 +23,8 @@ struct CentreBench {
     /// Entries to apply. They wait here if `appliesAtOnce` is false.
     var toApply: [RaftEntry] = []
     var appliesAtOnce = true
-    /// Level in force after the applied entries.
-    var level: Level
+    /// State of the store after the applied entries.
+    var upgrade: UpgradeState
     private var ownLast: EntryIndex = 0
 
     /// Creates a centre.
@@ -34,10 +34,11 @@ struct CentreBench {
         limits: ReplicaLimits = ReplicaLimits(), gathering: NumberRecovery? = nil, territories: Int = 1,
         replica: ReplicaID = 1, voters: [ReplicaID] = [1], logStep: Int = CentreTurnLimits.logBytes,
         stepsForAbsent: Int = 8,
-        level: Level = .newest, highest: Level = .newest, hasIndex: Bool = true, doesOwnWork: Bool = true,
+        upgrade: UpgradeState = .current, waitsForAbsentVoters: Bool = true, hasIndex: Bool = true,
+        doesOwnWork: Bool = true,
         pace: ApplyPace = .unlimited, change: (inout [CentreSeat]) -> Void = { _ in }
     ) throws {
-        self.level = level
+        self.upgrade = upgrade
         seats = (0..<territories).map { place in
             let author = AuthorNumber(Self.territory.number + UInt32(place))
             return CentreSeat(
@@ -50,8 +51,8 @@ struct CentreBench {
             cluster: Self.cluster, replica: replica, limits: limits, stored: .founding(voters: voters), seats: seats,
             counters: [], stamp: Stamp(bits: 0), opening: .started(nonceSalt: 77, software: "test"),
             log: CentreStart.Log(step: logStep))
-        start.level = level
-        start.newest = highest
+        start.upgrade = upgrade
+        start.waitsForAbsentVoters = waitsForAbsentVoters
         start.hasIndex = hasIndex
         start.pace = pace
         start.doesOwnWork = doesOwnWork
@@ -101,7 +102,7 @@ struct CentreBench {
         var applied = CentreApplied(
             entries: entries, seats: seats, counters: [], stamp: Stamp(bits: 0), nextDue: nextDue)
         applied.durable = entries.last?.mark.index ?? 0
-        applied.level = level
+        applied.upgrade = upgrade
         return applied
     }
 
@@ -113,8 +114,10 @@ struct CentreBench {
         case .own(let entries):
             return .own(
                 entries.map { bytes in
-                    if case .control(.levelRaised(let raise))? = (try? EntryCodec.decode(bytes))?.body {
-                        level = Level(number: raise.level)
+                    if case .control(.levelRaised(let raise))? = (try? EntryCodec.decode(bytes))?.body,
+                        case .pending(let index) = upgrade
+                    {
+                        upgrade = raise.upgradedAfter == index.number ? .current : .behind
                     }
                     ownLast += 1
                     return .recorded(at: LogAddress(author: .centre, index: ownLast), index: entry.index)

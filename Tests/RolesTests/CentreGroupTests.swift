@@ -152,11 +152,11 @@ struct CentreGroupTests {
                 bench.give(.tick, .peer(RaftMessage(from: 2, to: 1, term: last.term, body: .append(append))))
             }
         }
-        bench.give(.greeted(2, .newest))
+        bench.give(.greeted(2, .current))
         follow(60)
         #expect(bench.centre.applied.number >= begin.number + 50)
         #expect(bench.centre.replica.baseMark.index <= begin)
-        bench.give(.greeted(3, .newest))
+        bench.give(.greeted(3, .current))
         follow(10)
         #expect(bench.centre.replica.baseMark.index > begin)
     }

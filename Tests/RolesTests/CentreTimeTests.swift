@@ -61,8 +61,8 @@ struct CentreTimeTests {
     }
 
     @Test(arguments: [true, false])
-    func aLeaderThatHoldsItsWorkProposesNeitherDeferredWorkNorARaise(doesOwnWork: Bool) throws {
-        var bench = try CentreBench(level: .fourth, doesOwnWork: doesOwnWork)
+    func aLeaderThatHoldsItsWorkProposesNoDeferredWork(doesOwnWork: Bool) throws {
+        var bench = try CentreBench(doesOwnWork: doesOwnWork)
         bench.nextDue = Day(0)
         bench.appliesAtOnce = false
         for _ in 1...4 {
@@ -70,14 +70,6 @@ struct CentreTimeTests {
             bench.give(.applied(bench.applyHeld()))
         }
         #expect(times(bench).isEmpty != doesOwnWork)
-        let own = bench.persisted.flatMap(\.entries).flatMap { entry -> [[UInt8]] in
-            guard case .proposal(let bytes) = entry.payload else { return [] }
-            return Proposal.ownEntries(in: bytes) ?? []
-        }
-        let raises = try own.map { try EntryCodec.decode($0).body }.count {
-            if case .control(.levelRaised) = $0 { true } else { false }
-        }
-        #expect((raises > 0) == doesOwnWork)
     }
 
     @Test func theTimeIsNotProposedTwiceAtOnce() throws {

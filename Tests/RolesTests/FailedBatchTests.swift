@@ -16,15 +16,15 @@ private struct Voters {
     var closed: [Session] = []
     var refusedLogs: Set<String> = []
 
-    init(count: UInt64 = 3, buggy: Set<Int> = [], level: Level = .newest) throws {
+    init(count: UInt64 = 3, buggy: Set<Int> = []) throws {
         self.buggy = buggy
         let ids = (1...count).map { ReplicaID($0) }
-        benches = try ids.map { try CentreBench(replica: $0, voters: ids, level: level, highest: level) }
+        benches = try ids.map { try CentreBench(replica: $0, voters: ids) }
         for _ in 0..<50 {
             benches[0].give(.tick)
             deliver()
         }
-        benches[0].give(ids.dropFirst().map { CentreInput.greeted($0, level) })
+        benches[0].give(ids.dropFirst().map { CentreInput.greeted($0, .current) })
         for place in benches.indices { benches[place].appliesAtOnce = false }
     }
 
@@ -120,9 +120,7 @@ private struct Voters {
         #expect(voters.frontiers == [1, 1, 1])
     }
 
-    @Test(arguments: [false, true]) func theSameLeaderRetriesEveryHourAndWhenAnUpgradeIsFinalised(isUpgraded: Bool)
-        throws
-    {
+    @Test func theSameLeaderRetriesEveryHour() throws {
         var voters = try Voters(count: 1, buggy: [0])
         for session in [Session(2), Session(4)] {
             voters.sendBatch(on: Session(session.number - 1))
@@ -130,18 +128,10 @@ private struct Voters {
             // The rejection closes the first session. The territory reconnects, and the leader discards its batch.
             voters.sendBatch(on: session)
             #expect(voters.rejecting == [0] && voters.frontiers == [0])
-            if !isUpgraded {
-                let ticksPerHour = 3_600 * 20
-                for _ in 0..<ticksPerHour - 30 { voters.benches[0].give(.tick) }
-                voters.run(ticks: 1)
-            }
+            let ticksPerHour = 3_600 * 20
+            for _ in 0..<ticksPerHour - 30 { voters.benches[0].give(.tick) }
+            voters.run(ticks: 1)
             #expect(!voters.closed.contains(session))
-            if isUpgraded {
-                // The store reports its level with the next applied entry.
-                voters.benches[0].level = Level(number: voters.benches[0].level.number + 1)
-                let access = AccessEntry(officer: "root", action: "person.find", subjects: [7], position: 1, block: nil)
-                voters.benches[0].give(.submit(Ticket(1), [.access(access)]))
-            }
             voters.run(ticks: 30)
             #expect(voters.closed.contains(session), "the territory resends its log when it reconnects")
         }
@@ -184,13 +174,6 @@ private struct Voters {
         (voters.absent, voters.hanging) = ([], [])
         voters.run(ticks: 30)
         #expect(voters.frontiers == [0, 0, 0] && Set(voters.benches.map(\.centre.applied)).count == 1)
-    }
-
-    @Test func nothingIsRejectedBeforeTheUpgradeIsFinalised() throws {
-        var voters = try Voters(buggy: [0, 1, 2], level: .fifth)
-        voters.sendBatch()
-        voters.run(ticks: 15)
-        #expect(voters.stopped == [0, 1, 2] && voters.rejecting == [])
     }
 
     @Test(arguments: [(4, 4), (5, 4), (8, 4), (9, 9)] as [(LogIndex, LogIndex)])

@@ -7,7 +7,7 @@ private struct Voters {
     var benches: [CentreBench] = []
     /// Obstacle of each voter, as it reports it. Voter 1 comes first.
     var obstacles: [LeadershipObstacle?]
-    /// True if the voters report no obstacle, as versions below level 5 do.
+    /// True if the voters report no obstacle although they have one.
     var hideObstacles = false
     /// Leaders in the order of their terms.
     private(set) var leaders: [ReplicaID] = []

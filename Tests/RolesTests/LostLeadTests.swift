@@ -123,7 +123,7 @@ struct LostLeadTests {
         bench.link(Session(1))
         let heartbeat = RaftMessage.Heartbeat(commit: 0, acknowledged: 0, round: 0)
         let dropped: [CentreInput] = [
-            .tick, .unreachable(2), .reachable(2), .greeted(2, .first), .linkDown(Session(9)),
+            .tick, .unreachable(2), .reachable(2), .greeted(2, .current), .linkDown(Session(9)),
             .clockHeard(2, wallMilliseconds: bench.moment.wallMilliseconds),
             .received(Session(1), .keepAlive(wallMilliseconds: 0, backlog: 0)),
             .peer(RaftMessage(from: 2, to: 1, term: 1, body: .heartbeat(heartbeat))),

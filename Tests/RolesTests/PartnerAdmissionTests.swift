@@ -25,12 +25,6 @@ import Wire
         expectRefusal(&bench, naming: "KZ-10")
     }
 
-    @Test func aNodeBelowLevelFiveIsRefused() {
-        var bench = PartnerBench()
-        bench.level = .fourth
-        expectRefusal(&bench, naming: "level 4")
-    }
-
     @Test func anImageOfTheNodeItselfIsRefused() {
         var bench = PartnerBench()
         bench.restart(1, from: bench.nodes[0])

@@ -28,7 +28,6 @@ struct PartnerBench {
     var nodes: [Node] = []
     var now: UInt64 = 1_000
     var isCut = false
-    var level = Level.fifth
     /// Nodes that the dials of each node reach.
     var addresses = [1: 0]
     private(set) var calls = 0
@@ -171,7 +170,7 @@ struct PartnerBench {
             for (one, peer) in [(place, other), (other, place)] {
                 let key = Self.key(of: nodes[peer].role.seat.author)
                 nodes[one].inbox.append(
-                    .partner(.up(Session(counter), key: key, isDialled: one == place, level: level)))
+                    .partner(.up(Session(counter), key: key, isDialled: one == place)))
             }
         case .send(let session, let message):
             guard let (one, other) = ends[session], !isCut else { return }

@@ -23,7 +23,7 @@ struct UnreadableEntryTests {
         let at = LogAddress(author: TerritoryBench.seat.author, index: 3)
         #expect(outcomes[1] == .unreadable("value is missing"))
         #expect(outcomes[2] == .registered(at: at, number: Serial(year: 2026, serial: 2)))
-        #expect(EntryCodec.fault(in: bench.log.map(\.bytes), from: 1, at: .first) == nil)
+        #expect(EntryCodec.fault(in: bench.log.map(\.bytes), from: 1) == nil)
     }
 
     @Test func aTerritoryRefusesAReadWhoseAuditEntryWouldNotDecode() {

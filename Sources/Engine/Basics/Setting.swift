@@ -22,13 +22,4 @@ package enum Setting: UInt32, Hashable, Sendable, CaseIterable {
         case .requiresArticlePrefix: "articles.prefix"
         }
     }
-
-    /// Lowest level at which the centre may make the decision.
-    package var level: UInt32 {
-        switch self {
-        case .takesUnregisteredSenders, .answersLooksWithoutBasis: 2
-        case .requiresOfficers: 3
-        case .requiresLoadApproval, .requiresArticlePrefix: 6
-        }
-    }
 }

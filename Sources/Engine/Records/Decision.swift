@@ -37,7 +37,7 @@ package struct Decision: Hashable, Sendable {
         case editionEnacted(EditionText)
         /// Declares that the cards of a sender that are dated before a day come from a legacy register.
         case earlierRegister(sender: String, until: Day)
-        /// Marks the sender's legacy register as incomplete. Registers from below level 6 lack this decision.
+        /// Marks the sender's legacy register as incomplete. A stored register can lack this decision.
         case loadOpened(sender: String)
         case loadClosed(ClosedLoad)
         case reportPlaced(FiledReport)

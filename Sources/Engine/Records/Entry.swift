@@ -9,7 +9,7 @@ package struct Entry: Hashable, Sendable {
     /// The first address of an entry that was moved here from a log that could not continue; nil if the entry was
     /// written here.
     package var origin: Origin?
-    /// The earlier log positions of a moved document, the oldest first. Written from level 4 on.
+    /// The earlier log positions of a moved document, the oldest first.
     package var formerPlaces: [FormerPlace]
 
     package enum Body: Hashable, Sendable {
@@ -159,8 +159,8 @@ package struct SealedBlock: Hashable, Sendable {
     /// The compressed plaintext, encrypted by `Sealing`: ciphertext and tag.
     package var sealed: [UInt8]
 
-    /// The slot of the numbers of cases, official acts and registrations (`CardKind.writtenNumbers`). Written from
-    /// level 4 on. No personal-data order restricts it, because registers and statistics depend on these numbers.
+    /// The slot of the numbers of cases, official acts and registrations (`CardKind.writtenNumbers`). No
+    /// personal-data order restricts it, because registers and statistics depend on these numbers.
     package static let numbersSlot: UInt16 = .max
 
     package init(leaf: UInt64, slot: UInt16, rawLength: UInt32, sealed: [UInt8]) {
@@ -184,7 +184,7 @@ package struct AccessEntry: Hashable, Sendable {
     package var position: UInt64
     package var block: SealedBlock?
     /// The search terms of an action in `searches`. They have a key of their own, so that a destruction can delete them
-    /// and leave the officer's reasons. Below level 3, `block` contains them.
+    /// and leave the officer's reasons. A stored entry can have them in `block`.
     package var terms: SealedBlock?
 
     /// The slot of `terms`; `block` has slot 0.
@@ -215,8 +215,7 @@ package enum MemberAction {
     /// A recovered centre stops waiting for territories that have not yet reported the confirmed numbers they had
     /// received.
     package static let goesOn = "goes-on"
-    /// Binds the seat of a territory's node to a key. `address` is the key's digest in hexadecimal digits. Written from
-    /// level 2 on.
+    /// Binds the seat of a territory's node to a key. `address` is the key's digest in hexadecimal digits.
     package static let certified = "certified"
     /// A recovery has left out the entry `number` of the Raft log. `name` describes the entry, and `address` says why
     /// it could not be applied.
@@ -231,7 +230,7 @@ package enum ControlEntry: Hashable, Sendable {
     case tokenIssued(hash: [UInt8], role: String, territory: String, expires: UInt64, officer: String)
     /// A node used a token and got a seat as a new author. `seat` counts the seats of one territory from 1. Author and
     /// seat are assigned when the entry is applied. In the proposal `seat` identifies the seed of the new author's key
-    /// tree, because two nodes that join with the same token at once have two seeds. It is 0 below level 2.
+    /// tree, because two nodes that join with the same token at once have two seeds. A stored entry can have 0.
     case seated(tokenHash: [UInt8], name: String, role: String, territory: String, author: AuthorNumber, seat: UInt32)
     /// An action on a node of the centre, identified by the number of its seat. `listens` sets the node's address.
     /// `MemberAction` lists further actions with an effect. All others (`add`, `promote`, `remove`, …) only record in
@@ -253,7 +252,7 @@ package enum ControlEntry: Hashable, Sendable {
     case territory(TerritoryAct)
     /// A record got another holder.
     case transferred(RecordTransfer)
-    /// Raises the feature level of the centre's group from the next entry on.
+    /// The centre continues with a new release.
     case levelRaised(LevelRaise)
 }
 

@@ -21,7 +21,7 @@ package struct FiledReport: Hashable, Sendable {
     package var note: String
     /// The Raft index up to which the records were counted.
     package var position: UInt64
-    /// The statistics without breakdowns, in the report's order. From level 3 on, a digest of each breakdown follows.
+    /// The statistics without breakdowns, in the report's order. A digest of each breakdown can follow.
     package var figures: [Figure]
 
     package init(form: String, period: String, note: String, position: UInt64, figures: [Figure]) {

@@ -98,7 +98,7 @@ package struct OfficerRegister: Hashable, Sendable {
     package private(set) var officers: [String: Officer] = [:]
     /// The official order of the last change to each officer, by login.
     package private(set) var acts: [String: Decision.Act] = [:]
-    /// Keyed hashes that identify persons, by login. Officers of earlier releases have none.
+    /// Keyed hashes that identify persons, by login. A stored officer can lack one.
     private var persons: [String: String] = [:]
     /// Expiry dates of client certificates, by login.
     private var certificateEnds: [String: Day] = [:]
@@ -131,7 +131,7 @@ package struct OfficerRegister: Hashable, Sendable {
     }
 
     /// Returns the last day of an officer's client certificate. Nil if there is none, or if its expiry date is not
-    /// known: earlier releases registered only the key.
+    /// known: a stored decision can have only the key.
     package func certificateEnd(of officer: Officer) -> Day? {
         officer.certificateKey.isEmpty ? nil : certificateEnds[officer.login]
     }

@@ -98,7 +98,7 @@ package struct PersonalAct: Hashable, Sendable {
     package var verb: Verb
     /// The number of the restriction case, counted from 1. `block` and `hold` open a case; the other verbs continue it.
     package var number: UInt32
-    /// The data concerned. Only `block` and `hold` name them. From level 4 on, a destruction adds the reasons of
+    /// The data concerned. Only `block` and `hold` name them. A destruction adds the reasons of
     /// audited reads that name the person.
     package var parts: [Part]
     /// The code of the legal ground, such as `94-V/25/2/8`. Names and reasons are in the claim's card, in encrypted

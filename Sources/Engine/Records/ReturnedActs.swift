@@ -73,7 +73,7 @@ extension PersonalRegister.Matter {
 extension Decision.Matter {
     /// True if stored cards would be unreadable without the decision, counted in another month, shown although they are
     /// restricted, or sent to a closed node. Also true for a CA replacement, because the new CA signed all later
-    /// decisions. Below level 6, only these decisions are restored after a loss.
+    /// decisions.
     package var isNeededByCards: Bool {
         switch self {
         case .personal, .editionEnacted, .senderRegistered, .senderRevoked, .senderOwes, .earlierRegister,

@@ -11,7 +11,7 @@ package struct SenderRegister: Hashable, Sendable {
         package var duties: [SenderDuty]
         /// Cards that are dated before this day come from a legacy register; nil if none do.
         package var earlierUntil: Day?
-        /// True if a decision has opened the load. False for a legacy register from below level 6.
+        /// True if a decision has opened the load. A stored legacy register can lack that decision.
         package var hasOpenedLoad = false
         package var closedLoad: ClosedLoad?
         /// The official order of the sender's first registration.
@@ -65,7 +65,7 @@ package struct SenderRegister: Hashable, Sendable {
     /// Open registers that are known to be incomplete.
     package var openLoads: [String] { openRegisters.filter { senders[$0]?.hasOpenedLoad == true } }
 
-    /// Open registers from below level 6. They count as loaded, although no decision confirms this.
+    /// Open registers whose load no decision has opened. They count as loaded, although no decision confirms this.
     package var unconfirmedRegisters: [String] { openRegisters.filter { senders[$0]?.hasOpenedLoad == false } }
 
     package var closedLoads: [ClosedLoad] { senders.values.compactMap(\.closedLoad).sorted { $0.sender < $1.sender } }

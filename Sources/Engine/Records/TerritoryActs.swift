@@ -30,7 +30,7 @@ package struct TerritoryAct: Hashable, Sendable {
     package var territory: String
     /// The territory that gets the records of a closed office; empty if none does.
     package var successor: String
-    /// The name of a new office. For `reseated`, from level 5 on: the only node to close; empty for all.
+    /// The name of a new office. For `reseated`: the only node to close; empty for all.
     package var name: String
     /// The limit of `capped` in bytes per second; 0 for no limit.
     package var rate: UInt32

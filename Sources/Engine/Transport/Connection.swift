@@ -33,8 +33,6 @@ package final class Connection: Sendable {
     /// Certificate of the peer. If `peer` is nil, this machine's clock is outside the validity of the certificate.
     package let certificate: PeerCertificate?
     package let greeting: Greeting
-    /// Level of this node's group when it greeted the peer.
-    package let toldLevel: Level
     /// Address of the peer, for the log.
     package let remoteAddress: String
     /// Messages of the peer, in order. Read by one task. While the task does not read, the socket is not read either.
@@ -45,14 +43,12 @@ package final class Connection: Sendable {
     private let counters: NIOLockedValueBox<Traffic>
 
     init(
-        peer: VerifiedPeer?, greeting: Greeting, toldLevel: Level, channel: any Channel, messages: Messages,
-        handler: SessionHandler,
+        peer: VerifiedPeer?, greeting: Greeting, channel: any Channel, messages: Messages, handler: SessionHandler,
         counters: NIOLockedValueBox<Traffic>
     ) {
         self.peer = peer?.name
         certificate = peer?.certificate
         self.greeting = greeting
-        self.toldLevel = toldLevel
         self.channel = channel
         self.messages = messages
         self.handler = NIOLoopBound(handler, eventLoop: channel.eventLoop)

@@ -30,8 +30,7 @@ package struct PeerCertificate: Sendable {
         }
         self.name = name
         let file = try X509File(der: der)
-        // Nodes make only such keys, and the first release knows no others.
-        guard file.signer.level == Level.first.number else { throw .badCertificate("a node cannot use such a key") }
+        guard file.signer.isOfNodeKind else { throw .badCertificate("a node cannot use such a key") }
         key = file.signer
         keyDigest = Digest.of(file.key)
         life = CertificateLife(certificate)

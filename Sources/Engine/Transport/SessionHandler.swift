@@ -33,12 +33,10 @@ package struct Configuration: Sendable {
     /// then have ended, or come from an earlier or a later authority: without the centre, nodes cannot renew theirs.
     package var admitsByKey = false
     package var software = "esep"
-    /// The highest level that this program supports.
+    /// Major version of this program.
     package var level = Level.newest
-    /// Returns the level in force in the centre's group for each greeting; the first at a territory.
+    /// Returns the level of the centre's group for each greeting; the first at a territory.
     package var groupLevel: @Sendable () -> Level = { .first }
-    /// Returns the level that an operator has decided on, for each greeting. The node supports it, even above `level`.
-    package var decidedLevel: @Sendable () -> Level = { .first }
     /// Returns the last index of the Raft log for each greeting; 0 at a territory.
     package var logEnd: @Sendable () -> UInt64 = { 0 }
     /// Random number of this process, sent in the greeting. It distinguishes processes with the same certificate.
@@ -83,8 +81,6 @@ final class SessionHandler: ChannelDuplexHandler {
 
     private var state = State.handshaking
     private var wasConnected = false
-    /// Level of this node's group in the greeting that was sent.
-    private var toldLevel = Level.first
     private var context: ChannelHandlerContext?
     private var encoder: FrameEncoder
     private var control = CircularBuffer<QueuedFrame>()
@@ -141,13 +137,10 @@ final class SessionHandler: ChannelDuplexHandler {
             state = .greeting
             let milliseconds = configuration.greetingMilliseconds
             setDeadline(context, milliseconds, .refused("no greeting within \(milliseconds) ms"))
-            toldLevel = configuration.groupLevel()
             var greeting = Greeting(
                 version: Limits.version, cluster: cluster, software: configuration.software,
-                level: configuration.level, life: configuration.life, groupLevel: toldLevel,
+                level: configuration.level, life: configuration.life, groupLevel: configuration.groupLevel(),
                 logEnd: configuration.logEnd())
-            greeting.decidedLevel = configuration.decidedLevel()
-            greeting.level = max(greeting.level, greeting.decidedLevel)
             greeting.wallMilliseconds = UInt64(max(0, Date().timeIntervalSince1970 * 1_000))
             enqueue(Message.greeting(greeting).encoded(), .control, nil)
         }
@@ -219,7 +212,7 @@ final class SessionHandler: ChannelDuplexHandler {
         onOutcome?(
             .success(
                 Connection(
-                    peer: verifiedPeer, greeting: greeting, toldLevel: toldLevel, channel: context.channel,
+                    peer: verifiedPeer, greeting: greeting, channel: context.channel,
                     messages: Messages(frames: made.sequence, strangerMayOnlyJoin: isStranger),
                     handler: self, counters: counters)))
         onOutcome = nil

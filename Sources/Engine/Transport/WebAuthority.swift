@@ -111,8 +111,8 @@ package struct WebAuthority: Sendable {
 }
 
 extension Authority {
-    /// True if clients that trust this authority accept the certificates of a limited one, too. The authorities that
-    /// release 3.0 made allow no other authority below them.
+    /// True if clients that trust this authority accept the certificates of a limited one, too. A stored authority
+    /// can forbid all others below it.
     package var allowsLimited: Bool {
         guard let parsed = try? CertificateBytes.parse(certificate),
             case .isCertificateAuthority(let length)? = try? parsed.extensions.basicConstraints

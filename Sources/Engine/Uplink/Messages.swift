@@ -31,7 +31,7 @@ package enum UplinkMessage: Hashable, Sendable {
     /// Sent once before the welcome, after the centre was recovered with loss. One or more `told` messages answer it.
     case recovered(RecoveryNotice)
     case told(ReceivedNumbers)
-    /// The other logs of the territory, from level 5 on. Sent before the welcome if there are any, and after changes.
+    /// The other logs of the territory. Sent before the welcome if there are any, and after changes.
     case logs([TerritoryLog])
     /// The node's replicas of those logs. Sent after the first `logs`, and after changes.
     case copies([LogCopy])
@@ -81,7 +81,7 @@ package struct Welcome: Hashable, Sendable {
     package var downlinkLast: UInt64
     /// True if the centre can read batches in the slim form. A node that knows this form then uses it.
     package var takesSlimBatches: Bool
-    /// Reason why the centre discards the batches of this session; nil if it accepts them. Sent from level 7 on.
+    /// Reason why the centre discards the batches of this session; nil if it accepts them.
     package var logRefusal: String?
 
     package init(
@@ -178,8 +178,7 @@ package struct Frontier: Hashable, Sendable {
 package struct Downlink: Hashable, Sendable {
     package var first: UInt64
     package var items: [[UInt8]]
-    /// The centre's authenticated statement of a state that has these items. It is opaque to territories, and empty
-    /// below level 6.
+    /// The centre's authenticated statement of a state that has these items. It is opaque to territories.
     package var checkpoint: [UInt8]
 
     package init(first: UInt64, items: [[UInt8]], checkpoint: [UInt8] = []) {

@@ -1,7 +1,7 @@
 package import Consensus
 package import Records
 
-/// Decision that every member skips a committed batch, because the voters failed to apply it. Needs level 6.
+/// Decision that every member skips a committed batch, because the voters failed to apply it.
 package struct BatchRejection: Hashable, Sendable {
     /// Index of the batch in the Raft log.
     package var batch: LogIndex

@@ -10,8 +10,8 @@ package import Vault
 ///
 ///     offset  bytes  content
 ///          0      8  "esepbndl"
-///          8      1  version: 1
-///          9      1  1 entries of a territory's log, 2 receipt of the centre, 3 messages of either (from level 5)
+///          8      1  version: 1, or from 8 on the major version of the territory that wrote the frame
+///          9      1  1 entries of a territory's log, 2 receipt of the centre, 3 messages of either
 ///         10     16  cluster id
 ///         26      4  author
 ///         30      8  first entry (1), or first downlink position (2)
@@ -19,7 +19,7 @@ package import Vault
 ///         46      4  the centre's epoch whose key seals it (1), or the number of the territory's reply key (2)
 ///         50      4  length of the body before compression
 ///         54      8  clock of the node that wrote the frame, milliseconds since 1970
-///         62      8  downlink position that the territory has reached (1); level of the centre, 0 below 5 (2)
+///         62      8  downlink position that the territory has reached (1); level of the centre (2)
 ///         70      4  `Reply.markedNumber` of the key to which the receipt is to be sealed (1); 0 (2)
 ///         74     32  reply key (1); zeros (2). In clear, so that a receipt is possible if the envelope does not open
 ///        106     32  key drawn for this envelope (see `Envelope`), whose head is bytes 0 to 105
@@ -65,8 +65,8 @@ package struct BundleFrame: Hashable, Sendable {
             self.takesCredentials = takesCredentials
         }
 
-        /// Number of the key, with `takesCredentials` in the highest bit. Centres of earlier releases ignore the bit,
-        /// and repeat it in `keyNumber` of the receipt.
+        /// Number of the key, with `takesCredentials` in the highest bit. A stored receipt can repeat the bit in
+        /// `keyNumber`.
         package var markedNumber: UInt32 { takesCredentials ? number | Self.mark : number }
 
         package init(downlink: UInt64, markedNumber: UInt32, key: [UInt8]) {
@@ -81,14 +81,8 @@ package struct BundleFrame: Hashable, Sendable {
         /// Value in a receipt, which needs no reply.
         package static let none = Reply(downlink: 0, number: 0, key: [UInt8](repeating: 0, count: Envelope.keyLength))
 
-        /// Value in a receipt of a centre at this level. A territory without a line learns the level from it. Earlier
-        /// programs do not read the number.
-        package static func ofReceipt(at level: Level) -> Reply {
-            Reply(downlink: level < .fifth ? 0 : UInt64(level.number), number: 0, key: none.key)
-        }
-
-        /// Level that a receipt names; below the first one if it names none.
-        package var centreLevel: Level { Level(number: UInt32(clamping: downlink)) }
+        /// Value in a receipt. A territory of the previous release reads the centre's level from it.
+        package static let ofReceipt = Reply(downlink: UInt64(Level.newest.number), number: 0, key: none.key)
     }
 
     package static let headLength = 144
@@ -99,7 +93,8 @@ package struct BundleFrame: Hashable, Sendable {
     /// Length of the longest valid frame.
     package static let limit = headLength + certificateLimit + rawLimit + Envelope.tagLength + 2 + signatureLimit
     private static let magic = Array("esepbndl".utf8)
-    private static let version: UInt8 = 1
+    /// 1 in receipts. A territory writes its major version, so that an older centre refuses the frame.
+    package var version: UInt8 = 1
 
     package var what: What
     package var cluster: [UInt8]
@@ -142,7 +137,7 @@ package struct BundleFrame: Hashable, Sendable {
 
     /// Bytes 0 to 105 of the frame. The envelope opens only with the same head.
     package var envelopeHead: [UInt8] {
-        var bytes = Self.magic + [Self.version, what.rawValue] + cluster
+        var bytes = Self.magic + [version, what.rawValue] + cluster
         bytes += bigEndianBytes(author)
         bytes += bigEndianBytes(first)
         bytes += bigEndianBytes(last)
@@ -174,6 +169,7 @@ package struct BundleFrame: Hashable, Sendable {
         func number(_ at: Int, _ count: Int) -> UInt64 { bytes[at..<at + count].reduce(0) { $0 << 8 | UInt64($1) } }
         guard let what = What(rawValue: bytes[9]) else { throw .malformed("it is neither entries nor a receipt") }
         self.what = what
+        version = bytes[8]
         cluster = Array(bytes[10..<26])
         author = UInt32(number(26, 4))
         first = number(30, 8)
@@ -207,7 +203,10 @@ package struct BundleFrame: Hashable, Sendable {
             let start = bytes.index(bytes.startIndex, offsetBy: at)
             return bytes[start..<bytes.index(start, offsetBy: count)].reduce(0) { $0 << 8 | Int($1) }
         }
-        guard number(8, 1) == Int(version) else { throw .unknownVersion(UInt8(number(8, 1))) }
+        let version = number(8, 1)
+        guard version == 1 || (8...Int(Level.newest.number)).contains(version) else {
+            throw .unknownVersion(UInt8(version))
+        }
         let (certificate, sealed) = (number(138, 2), number(140, 4))
         guard certificate <= certificateLimit, sealed <= rawLimit + Envelope.tagLength else {
             throw .malformed("its lengths are over the limit")
@@ -262,7 +261,7 @@ package struct BundleReceipt: Hashable, Sendable {
     package var items: [[UInt8]]
     /// Credentials of all officers of the territory, in place of those that it has. Nil: it keeps them.
     package var credentials: KeyringCopy?
-    /// As `Downlink.checkpoint`. Only programs of level 6 or higher can read a receipt that has one.
+    /// As `Downlink.checkpoint`.
     package var checkpoint: [UInt8] = []
 
     package init(frontier: UInt64, digest: Digest, items: [[UInt8]], credentials: KeyringCopy? = nil) {

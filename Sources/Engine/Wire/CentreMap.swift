@@ -10,7 +10,7 @@ package struct CentreMap: Hashable, Sendable {
     /// later generation does not talk to a node of an earlier one.
     package var generation: UInt32
     /// Ticket with which the sender, a follower, passes one new connection on to the leader. Empty if the sender knows
-    /// no leader, and for a territory below level 5.
+    /// no leader.
     package var relayTicket: [UInt8] = []
 
     package init(addresses: [String], isLeader: Bool, generation: UInt32 = 0) {

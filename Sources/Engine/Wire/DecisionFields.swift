@@ -17,26 +17,6 @@ package enum DecisionCodec {
     }
 }
 
-extension Decision.Matter {
-    /// Lowest level at which the centre may accept the decision. The first release writes kinds 6 to 8 to the journal
-    /// under other names, so its voters would store other rows. A certificate counts by its key, because an older
-    /// program refuses all documents that were signed with a key it does not know.
-    package var level: Level {
-        switch self {
-        case .senderRegistered(let registration):
-            registration.certificate.flatMap { try? SenderKey(subjectPublicKeyInfo: $0.key) }
-                .map { Level(number: $0.level) } ?? .first
-        case .senderRevoked, .senderOwes, .editionEnacted, .reportPlaced: .first
-        case .setting(let setting, _): Level(number: setting.level)
-        case .succession, .unknown: Level(number: 2)
-        case .officer, .approval, .personal: .third
-        case .officerPerson, .officerCertificate, .authorityReplaced, .certificateRenewed, .earlierRegister: .fourth
-        case .loadOpened, .loadClosed, .seatClosed, .officeClosed: .sixth
-        case .resourceConnected, .resourceDisconnected: .seventh
-        }
-    }
-}
-
 extension PersonalAct.Verb: NumberValue {}
 
 extension PersonalAct.Scope: NumberValue {

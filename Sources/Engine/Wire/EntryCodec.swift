@@ -24,16 +24,12 @@ package enum EntryCodec {
     }
 
     /// Decodes a stored entry.
-    package static func decode(_ bytes: [UInt8]) throws(WireError) -> Entry { try decodeWithLevel(bytes).entry }
-
-    /// Decodes a stored entry, and returns the lowest level whose programs can read it.
-    package static func decodeWithLevel(_ bytes: [UInt8]) throws(WireError) -> (entry: Entry, level: Level) {
+    package static func decode(_ bytes: [UInt8]) throws(WireError) -> Entry {
         do throws(WireError) {
-            let entry = try decodeStrictly(bytes)
-            return (entry, entry.level)
+            return try decodeStrictly(bytes)
         } catch {
             guard let entry = try? decode(bytes, limits: .lenient) else { throw error }
-            return (entry, max(entry.level, .seventh))
+            return entry
         }
     }
 

@@ -313,6 +313,7 @@ extension LevelRaise: StrictMessage {
     mutating func fields(_ coder: inout some FieldCoder) throws(WireError) {
         try coder.value(1, &level, "level")
         try coder.value(2, &software, "software")
+        try coder.value(3, &upgradedAfter, "index")
         try coder.check(level > Level.first.number, .outOfRange("level"))
     }
 }

@@ -4,18 +4,17 @@ package struct Greeting: Hashable, Sendable {
     package var version: UInt32
     package var cluster: [UInt8]
     package var software: String
-    /// Highest level whose formats and rules the node can read and apply.
+    /// Major version of the node's program.
     package var level: Level
     /// Number drawn at random at each start of the node's process; 0 from a program that does not send it.
     package var life: UInt64
-    /// Level in force in the node's group, if the node belongs to the centre.
+    /// Major version of the node's group, if the node belongs to the centre. It rises with the upgrade entry, because
+    /// a member with an older program stops when it hears a higher one.
     package var groupLevel: Level
     /// Clock of the node, in milliseconds since 1970; 0 from a program that does not send it.
     package var wallMilliseconds: UInt64
     /// Last index of the node's Raft log, if the node belongs to the centre; 0 if the index is not sent.
     package var logEnd: UInt64
-    /// Level up to which an operator has ended the holds of all nodes. See `LevelInForce.decided`.
-    package var decidedLevel = Level.first
 
     package init(
         version: UInt32, cluster: [UInt8], software: String, level: Level = .first, life: UInt64 = 0,
@@ -44,11 +43,10 @@ extension Greeting: WireMessage {
         try coder.value(6, &groupLevel, "level")
         try coder.value(7, &wallMilliseconds, "time")
         try coder.value(8, &logEnd, "index")
-        try coder.value(9, &decidedLevel, "level")
     }
 }
 
-/// Level 1 is left out, as in greetings of the first release.
+/// Level 1 is left out.
 extension Level: NumberValue {
     var coded: UInt64 { self == .first ? 0 : UInt64(number) }
 

@@ -19,7 +19,7 @@ package struct JoinRequest: Hashable, Sendable {
     /// node.
     package var isRebuild: Bool
     /// Names of the nodes that a rebuild may replace even if they are connected, separated by commas; empty for none.
-    /// Without a rebuild, from level 5 on: the only node to replace.
+    /// Without a rebuild: the only node to replace.
     package var replaces: String
 
     package init(
@@ -52,13 +52,12 @@ package struct JoinAnswer: Hashable, Sendable {
     package var author: UInt32
     /// Number of the seat, counted from 1 in each territory. Provisional numbers show it from the second seat on.
     package var seat: UInt32
-    /// Cards with which the cluster began (`ReleasedLaw.Beginning`), in one byte; empty for those of release 0.1.0.
+    /// Cards with which the cluster began (`ReleasedLaw.Beginning`), in one byte; empty for the first cards.
     package var catalogue: [UInt8]
     package var peers: [Peer]
-    /// Logs that the node continues. Their keys follow in the next message. Below level 5, a node that replaces none
-    /// finds the other logs here, and no keys follow.
+    /// Logs that the node continues. Their keys follow in the next message.
     package var formers: [FormerLog]
-    /// From level 5 on: the territory's logs that other nodes continue.
+    /// The territory's logs that other nodes continue.
     package var others: [FormerLog] = []
 
     package struct Peer: Hashable, Sendable {

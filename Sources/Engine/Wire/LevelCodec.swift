@@ -1,35 +1,26 @@
 package import Records
 
 extension Entry {
-    /// The lowest level whose programs can read the fields of this entry.
+    /// Oldest program that can read this entry, among those that can connect.
     ///
-    /// A new field or body needs a case here. The centre then refuses such an entry until that level is in force, and
-    /// does not send it to a territory with an older program.
+    /// A new field or body needs a case here. The centre then does not send it to a territory with an older program.
     package var level: Level {
-        if !formerPlaces.isEmpty { return .fourth }
-        return switch body {
-        case .control(.levelRaised): .third
-        case .access(let access) where access.terms != nil: .third
-        default: .first
+        switch body {
+        case .control(.levelRaised(let raise)) where raise.upgradedAfter != nil: Level(number: 8)
+        default: .oldestTerritory
         }
     }
 }
 
 extension EntryCodec {
-    /// Decodes an entry, and refuses one of a later level.
-    package static func decode(_ bytes: [UInt8], at level: Level) throws(WireError) -> Entry {
-        let (entry, needed) = try decodeWithLevel(bytes)
-        guard needed <= level else { throw .laterLevel(needed.number) }
-        return entry
-    }
-
-    /// Describes the first of these entries that cannot be read at this level; nil if all can.
+    /// Describes the first of these entries that cannot be read; nil if all can. Such an entry would stop every member
+    /// after its commit, so it must not reach the Raft log.
     ///
     /// - Parameter first: the index of the first entry in its author's log.
-    package static func fault(in entries: [[UInt8]], from first: EntryIndex, at level: Level) -> String? {
+    package static func fault(in entries: [[UInt8]], from first: EntryIndex) -> String? {
         for (offset, bytes) in entries.enumerated() {
             do throws(WireError) {
-                _ = try decode(bytes, at: level)
+                _ = try decode(bytes)
             } catch {
                 return "entry \(first + EntryIndex(offset)) cannot be read: \(error)"
             }
@@ -41,10 +32,11 @@ extension EntryCodec {
 extension DownlinkItem {
     /// Returns the items before the first one that a program of this level cannot read.
     package static func readable(_ items: [[UInt8]], at level: Level) -> [[UInt8]] {
-        Array(
+        guard level.isOlder else { return items }
+        return Array(
             items.prefix { bytes in
                 guard case .entry(let foreign)? = try? DownlinkItem(decoding: bytes) else { return true }
-                return (try? EntryCodec.decode(foreign.bytes, at: level)) != nil
+                return (try? EntryCodec.decode(foreign.bytes)).map { $0.level <= level } ?? false
             })
     }
 }

@@ -21,14 +21,12 @@ package enum Message: Hashable, Sendable {
     case bundleKey(BundleKey)
     /// Limit for data on the line, sent by the centre to a territory before its welcome.
     case lineCap(BandwidthCap)
-    /// Sent by the centre: the renewed certificate (DER) of the territory's node, for the same name and key. Sent only
-    /// to nodes of level 2 or higher, because the first release closes the connection at an unknown message.
+    /// Sent by the centre: the renewed certificate (DER) of the territory's node, for the same name and key.
     case certificate([UInt8])
-    /// Condition of a territory's node. Sent only to a centre with a program of level 4 or higher, because earlier ones
-    /// close the connection at an unknown message.
+    /// Condition of a territory's node.
     case nodeReport(NodeReport)
-    /// Certificate of a territory's network API, in PEM form. The territory sends one that is due to a program of level
-    /// 5 or higher. The centre answers with the next one, followed by the certificate of its authority.
+    /// Certificate of a territory's network API, in PEM form. The territory sends one that is due. The centre
+    /// answers with the next one, followed by the certificate of its authority.
     case webCertificate([UInt8])
 }
 

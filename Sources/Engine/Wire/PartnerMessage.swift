@@ -1,6 +1,6 @@
 package import Uplink
 
-/// Message between the two nodes of a territory, from level 5 on.
+/// Message between the two nodes of a territory.
 ///
 /// Each side sends `hello`, and then `asked` for the other's log. Both logs travel on the same connection.
 package enum PartnerMessage: Hashable, Sendable {

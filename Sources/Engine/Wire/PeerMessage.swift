@@ -19,8 +19,7 @@ package enum PeerMessage: Hashable, Sendable {
     case copyStaged(digest: Digest)
     /// Answer that the copy no longer exists. The follower waits for the next offer.
     case copyGone(digest: Digest)
-    /// Reason why the sender works with the receiver no more. Sent only to programs of level 4 or higher, because
-    /// earlier ones close the connection at an unknown message.
+    /// Reason why the sender works with the receiver no more.
     case refused(PeerRefusal)
 }
 
@@ -56,43 +55,37 @@ package struct PeerState: Hashable, Sendable {
     package var leader: ReplicaID?
     /// Same count as `CentreMap.generation`.
     package var generation: UInt32
-    /// Number of the last order to delete a key that the node has carried out. It is 0 until the first destruction of
-    /// personal data, so earlier programs never receive it.
+    /// Number of the last order to delete a key that the node has carried out.
     package var erased: UInt64
-    /// Address at which the node listens after its next start; empty if it stays the same. Set only at level 3 or
-    /// higher, because earlier programs refuse the field.
+    /// Address at which the node listens after its next start; empty if it stays the same.
     package var nextAddress: String
-    /// Time of the centre's last recovery, in Unix milliseconds; 0 if there was none. Sent only to programs of level 4
-    /// or higher.
+    /// Time of the centre's last recovery, in Unix milliseconds; 0 if there was none.
     package var recoveredMilliseconds: UInt64
-    /// Last sums over the node's derived tables, oldest first. Sent only to programs of level 4 or higher.
+    /// Last sums over the node's derived tables, oldest first.
     package var sums: [StateSum] = []
-    /// True if the derived tables differ from those of most voters, so that the node needs the leader's store.
-    /// Sent only to programs of level 4 or higher.
+    /// True if the node needs the leader's store: its derived tables differ from those of most voters, or it is behind.
     package var wantsCopy = false
     /// First end of a certificate that the operator gave for HTTPS, in Unix milliseconds, if it is near. Otherwise 0.
-    /// Sent only to programs of level 4 or higher.
     package var webEndMilliseconds: UInt64 = 0
-    /// True until the node's search index is complete. Sent only to programs of level 5 or higher.
+    /// True until the node's search index is complete.
     package var lacksIndex = false
-    /// True if the node does not trust its clock, and refuses the lead. Sent only to programs of level 5 or higher.
+    /// True if the node does not trust its clock, and refuses the lead.
     package var hasWrongClock = false
-    /// Time of the last backup of the node's keys; 0 if there is none. Sent only to programs of level 5 or higher.
+    /// Time of the last backup of the node's keys; 0 if there is none.
     package var keysSavedMilliseconds: UInt64 = 0
-    /// Time of the oldest such backup that still exists. Sent only to programs of level 5 or higher.
+    /// Time of the oldest such backup that still exists.
     package var oldestKeysMilliseconds: UInt64 = 0
-    /// True while the node's turns stand still. Sent only to programs of level 5 or higher.
+    /// True while the node's turns stand still.
     package var isStalled = false
-    /// True while committed entries wait long for the node's applier. Sent only to programs of level 5 or higher.
+    /// True while committed entries wait long for the node's applier.
     package var isLagging = false
-    /// True if the node has been lagging for a second or more. Sent only to programs of level 6 or higher.
+    /// True if the node has been lagging for a second or more.
     package var isSlow = false
-    /// Index of the batch that the node failed to apply; 0 if none. Sent only to programs of level 6 or higher.
+    /// Index of the batch that the node failed to apply; 0 if none.
     package var failedBatch: LogIndex = 0
-    /// Index of the last committed `BatchRejection`; 0 if none. Sent only to programs of level 6 or higher.
+    /// Index of the last committed `BatchRejection`; 0 if none.
     package var lastRejection: LogIndex = 0
-    /// Same level as `Greeting.decidedLevel`. Sent only to programs of level 5 or higher.
-    package var decidedLevel = Level.first
+    package var upgrade = UpgradeState.current
 
     package init(
         replica: ReplicaID, name: String, address: String, applied: LogIndex, term: Term, leader: ReplicaID?,
@@ -108,19 +101,6 @@ package struct PeerState: Hashable, Sendable {
         self.applied = applied
         self.term = term
         self.leader = leader
-    }
-
-    /// Returns the state without the fields that a program of this level refuses.
-    package func readable(at level: Level) -> PeerState {
-        var state = self
-        if level < .sixth { (state.isSlow, state.failedBatch, state.lastRejection) = (false, 0, 0) }
-        if level < .fifth { (state.lacksIndex, state.hasWrongClock, state.decidedLevel) = (false, false, .first) }
-        if level < .fifth { (state.isStalled, state.isLagging) = (false, false) }
-        if level < .fifth { (state.keysSavedMilliseconds, state.oldestKeysMilliseconds) = (0, 0) }
-        guard level < .fourth else { return state }
-        (state.recoveredMilliseconds, state.webEndMilliseconds) = (0, 0)
-        (state.sums, state.wantsCopy) = ([], false)
-        return state
     }
 }
 
@@ -253,7 +233,6 @@ extension PeerState: StrictMessage {
         try coder.milliseconds(13, &webEndMilliseconds)
         try coder.value(14, &lacksIndex, "index")
         try coder.value(15, &hasWrongClock, "clock")
-        try coder.value(16, &decidedLevel, "level")
         try coder.value(17, &isStalled, "standstill")
         try coder.milliseconds(18, &keysSavedMilliseconds)
         try coder.milliseconds(19, &oldestKeysMilliseconds)
@@ -261,6 +240,7 @@ extension PeerState: StrictMessage {
         try coder.value(21, &isSlow, "slowness")
         try coder.value(22, &failedBatch, "failed batch")
         try coder.value(23, &lastRejection, "rejection")
+        try upgrade.code(&coder, pending: 24, behind: 25)
     }
 }
 

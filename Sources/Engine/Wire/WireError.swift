@@ -14,8 +14,6 @@ package enum WireError: Error, Hashable, Sendable, CustomStringConvertible {
     case tooLarge(String, limit: Int)
     /// Bytes that can be decoded but are not canonical: repeated fields, another order, or explicit zeros.
     case notCanonical
-    /// An entry of a later level than the level in force.
-    case laterLevel(UInt32)
 
     package var description: String {
         switch self {
@@ -28,7 +26,6 @@ package enum WireError: Error, Hashable, Sendable, CustomStringConvertible {
         case .outOfRange(let field): "\(field) is out of its range"
         case .tooLarge(let what, let limit): "\(what) is larger than \(limit)"
         case .notCanonical: "the bytes are not in canonical form"
-        case .laterLevel(let level): "it needs level \(level)"
         }
     }
 }

@@ -7,7 +7,7 @@ package struct BlockPlain: Hashable, Sendable {
     /// SHA-256 of the document's canonical bytes. It would confirm a guessed document, so it must not outlive the
     /// block's key.
     package var content: Digest?
-    /// Not empty if the node that accepted the document has verified the sender's signature, from level 4 on. The
+    /// Not empty if the node that accepted the document has verified the sender's signature. The
     /// signature itself is a value of the card.
     package var signature: [UInt8]
 
@@ -24,8 +24,7 @@ package enum WritesCodec {
 
     /// Throws if encoding the decoded block gives other bytes.
     ///
-    /// Only an oversized block gets the lenient limits, because its entry needs level 7. Any other block must give the
-    /// same result at voters of all releases.
+    /// Only an oversized block gets the lenient limits.
     package static func decode(_ bytes: [UInt8]) throws(WireError) -> BlockPlain {
         let limits: EntryLimits = bytes.count > Limits.blockBytes ? .lenient : .strict
         guard bytes.count <= limits.blockBytes else { throw .tooLarge("block", limit: limits.blockBytes) }

@@ -16,7 +16,7 @@ package struct SeedName: Hashable {
     static let mark = "seed "
 
     var tokenHash: [UInt8]
-    /// Number derived from the seed. It is 0 for seats of release 0.1.0.
+    /// Number derived from the seed. A stored seat can have 0.
     package var seed: UInt32
 
     package var text: String { Self.mark + Hex.encode(tokenHash) + (seed == 0 ? "" : " \(seed)") }

@@ -108,7 +108,7 @@ package struct CentreMember {
                 field: "listen")
         }
         let (peers, node) = (peers, node)
-        var configuration = Configuration(member: store.levelInForce)
+        var configuration = Configuration { [store] in store.groupLevel }
         configuration.logEnd = { node.published.last.number }
         configuration.takesLapsed = true
         configuration.connectionLimit = OpenFileLimit.current.peers

@@ -15,7 +15,7 @@ package final class DivergenceWatch: Sendable {
 
     package init() {}
 
-    /// True from the moment at which this node differs from most voters until its store is replaced.
+    /// True from the moment at which this node differs from most voters, or is behind, until its store is replaced.
     var wantsCopy: Bool { state.withLock { $0.wantsCopy } }
 
     var finding: StateComparison.Finding? { state.withLock { $0.finding } }

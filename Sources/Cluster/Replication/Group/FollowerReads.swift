@@ -50,9 +50,6 @@ package struct FollowerReads: Sendable {
                     try acts.requireLostActsRestored()
                     return await body()
                 }
-            } else if let leader, leader.level < .sixth {
-                // Such a leader has no read index to give, and feeds must keep working during an upgrade.
-                if isSound { return await body() }
             } else if let confirmed = await readIndex(), let value = await read(at: confirmed, { await body() }) {
                 return value
             }
@@ -73,15 +70,11 @@ package struct FollowerReads: Sendable {
         return value
     }
 
-    private var isSound: Bool { !states.wantsCopy && !hasDiverged(member) && node.store.index.lacks == 0 }
+    private var isSound: Bool {
+        node.store.upgrade == .current && !states.wantsCopy && !hasDiverged(member) && node.store.index.lacks == 0
+    }
 
     private func hasDiverged(_ member: ReplicaID) -> Bool { states.finding?.members.contains(member) ?? false }
-
-    /// Connected leader, with the level of its program; nil if this node leads.
-    private var leader: (id: ReplicaID, level: Level)? {
-        guard let id = node.published.standing?.leader, let level = peers.programLevel(of: id) else { return nil }
-        return (id, level)
-    }
 
     private func hasApplied(_ index: UInt64) async -> Bool {
         let deadline = ContinuousClock.now + Self.timeout
@@ -107,8 +100,8 @@ package struct FollowerReads: Sendable {
     }
 
     private func send(_ request: ReadIndexRequest, timeout: Duration?) async -> [UInt8]? {
-        guard let leader, leader.level >= .sixth else { return nil }
-        return await peers.ask(leader.id, ReadIndexRequest.prefix + request.bytes, timeout: timeout)
+        guard let leader = node.published.standing?.leader else { return nil }
+        return await peers.ask(leader, ReadIndexRequest.prefix + request.bytes, timeout: timeout)
     }
 
     // MARK: Leader
@@ -120,8 +113,6 @@ package struct FollowerReads: Sendable {
             let request = try ReadIndexRequest(bytes: Array(bytes.dropFirst(ReadIndexRequest.prefix.count)))
             guard lead.isOpen, !hasDiverged(ReplicaID(request.member)) else { return [] }
             guard let entry = request.audit else { return try await confirm(minimum: request.minimum)?.bytes ?? [] }
-            // The entry may need the new feature level of an upgrade that is being finalised.
-            _ = try await acts.leaderPosition()
             try await acts.journal(entry.action, [], at: entry.position, terms: entry.terms, entry.caller)
             return ReadIndexRequest.committed
         } catch {

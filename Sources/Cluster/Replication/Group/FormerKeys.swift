@@ -12,7 +12,6 @@ extension CentreKeys {
     package func reseated(_ author: AuthorNumber, seat: UInt32, of territory: String) throws(StorageError) -> Reseated {
         var answer = Reseated(
             author: author.number, seat: seat, formers: try store.seating.formers(of: territory, before: author))
-        guard store.levelInForce.current >= .fifth else { return answer }
         let copied = try latestKeys(of: Set(store.seating.others(beside: author).map(\.author)))
         answer.keys = (copied + (try latestKeys(of: Set(answer.formers.map(\.author))))).suffix(Reseated.keysMost)
         return answer
@@ -21,7 +20,6 @@ extension CentreKeys {
     /// Returns the keys that CA rotations created for the other logs of an author's territory. A partner may have
     /// encrypted blocks with keys from a rotation that this author's node missed.
     func replacedKeys(beside author: AuthorNumber) throws(StorageError) -> [KeyringCopy.Node] {
-        guard store.levelInForce.current >= .fifth else { return [] }
         let nodes = try copy(of: Set(store.seating.others(beside: author).map(\.author))).nodes
         // Rotations use the upper half of a tree.
         return nodes.filter { $0.depth > 0 && $0.place >> ($0.depth - 1) == 1 }.suffix(Reseated.keysMost)

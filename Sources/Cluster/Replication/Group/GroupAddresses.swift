@@ -64,7 +64,7 @@ package final class GroupAddresses: Sendable {
         let first = standing?.leader ?? peers.own.replica
         let order = members.sorted { ($0 == first ? 0 : 1, $0) < ($1 == first ? 0 : 1, $1) }
         var addresses: [String] = []
-        // Members with an earlier release announce a wildcard as it is.
+        // A stored address can be a wildcard.
         for address in order.compactMap({ peers.address(of: $0) }) + [next] + nextOfOthers()
         where HostAndPort.isDialable(address) && !addresses.contains(address) {
             addresses.append(address)

@@ -22,7 +22,6 @@ package final class GroupMessages: Sendable {
     private let receiver: SnapshotReceiver
     private let states: DivergenceWatch
     private let outside: OutsideNodes
-    private let level: GroupLevel
     private let repair: StoreRepair
     private let rivals: RivalCentres
     private let restart: CentreRestart
@@ -34,7 +33,7 @@ package final class GroupMessages: Sendable {
     package init(
         files: OpenedFiles, own: OwnCertificate, store: CentreStore, node: CentreNode, peers: Peers, keys: CentreKeys,
         addresses: GroupAddresses, sender: SnapshotSender, receiver: SnapshotReceiver, states: DivergenceWatch,
-        outside: OutsideNodes, level: GroupLevel, repair: StoreRepair, rivals: RivalCentres, restart: CentreRestart,
+        outside: OutsideNodes, repair: StoreRepair, rivals: RivalCentres, restart: CentreRestart,
         stopping: StopSignal, logger: Logger
     ) {
         self.files = files
@@ -48,7 +47,6 @@ package final class GroupMessages: Sendable {
         self.receiver = receiver
         self.states = states
         self.outside = outside
-        self.level = level
         self.repair = repair
         self.rivals = rivals
         self.restart = restart
@@ -61,15 +59,32 @@ package final class GroupMessages: Sendable {
         Peers.Handlers(
             raft: { self.take($0) },
             message: { self.take($0, from: $1) },
-            up: { self.sender.up($0) },
+            up: { self.connected($0) },
             clock: { self.node.give(.clockHeard($0, wallMilliseconds: $1)) },
             down: { self.node.give(.unreachable($0)) },
             question: { bytes, peer, name in
                 let asker = self.node.published.isMember(peer) ? ForwardingPeer.centre(name) : .stranger(name)
                 return await answer(bytes, asker) ?? []
             },
-            greeting: { self.level.refusal(of: $0, from: $1) }, level: store.levelInForce,
+            greeting: { self.refusal(of: $0, from: $1) }, groupLevel: { self.store.groupLevel },
             logEnd: { self.node.published.last.number })
+    }
+
+    private func connected(_ peer: ReplicaID) {
+        // A transfer that has ended with the former connection must be requested again.
+        if !sender.serves(peer) { node.give(.snapshotFailed(to: peer)) }
+        sender.up(peer)
+    }
+
+    /// Returns why a node with another major version is refused. If its group has left this release, this node stops.
+    private func refusal(of greeting: Greeting, from peer: ReplicaID) -> String? {
+        // The release of a node outside the group does not count.
+        if greeting.isOfLaterGroup, !node.published.isRetired(peer), !node.isUnknown(peer) {
+            stopping.fail(
+                "The centre was upgraded to \(greeting.software), and this node runs \(Release.software). It stops, and "
+                    + "nothing was lost. Install \(greeting.software), then start the node again.")
+        }
+        return greeting.refusalOfMember(release: Release.software)
     }
 
     private func take(_ message: RaftMessage) {
@@ -111,6 +126,7 @@ package final class GroupMessages: Sendable {
                 let published = node.published
                 if published.standing?.role == .leader { node.give(periodic: .reachable(peer)) }
                 // Each input costs a turn, and most reports repeat the last one.
+                if published.peerUpgrades[peer] != state.upgrade { node.give(periodic: .greeted(peer, state.upgrade)) }
                 let obstacle = LeadershipObstacle(reportedIn: state)
                 if published.standing?.role == .leader || published.leadObstacles[peer] != obstacle {
                     node.give(periodic: .reported(peer, obstacle, laggingAt: state.isLagging ? state.applied : nil))
@@ -118,7 +134,6 @@ package final class GroupMessages: Sendable {
                 if published.needsApplierReports { node.give(periodic: .applierReported(peer, ApplierReport(state))) }
                 rivals.heed(state)
                 repair.compare(with: state, of: peer)
-                level.heed(state)
             case .refused(let refusal): rivals.take(refusal, from: peer, name: peers.name(of: peer) ?? "number \(peer)")
             case _ where node.isUnknown(peer): peers.refuse(peer, "this group never had a member with its number")
             case .keys(_, let copy) where files.awaitsKeys: try begin(with: copy, of: peer)
@@ -187,7 +202,7 @@ package final class GroupMessages: Sendable {
         state.erased = (try? keys.erased().number) ?? 0
         state.nextAddress = addresses.next
         state.sums = store.sums
-        state.decidedLevel = store.levelInForce.decided
+        state.upgrade = store.upgrade
         state.lacksIndex = store.index.lacks > 0
         state.isStalled = node.watch.isStalled
         state.isLagging = node.published.isLagging

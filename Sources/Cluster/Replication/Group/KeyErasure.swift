@@ -109,7 +109,7 @@ extension CentreKeys {
     private static let part = "part"
 
     /// Adds a note of the last destruction order whose keys were deleted, and splits a large copy. Before the first
-    /// destruction the copy is unchanged, so that earlier releases can read it.
+    /// destruction the copy is unchanged.
     func parted(_ copy: KeyringCopy) throws(StorageError) -> [KeyringCopy] {
         let erased = try erased()
         guard erased.number > 0 else { return [copy] }

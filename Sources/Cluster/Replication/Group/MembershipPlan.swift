@@ -86,6 +86,7 @@ package struct MembershipPlan {
                 case .differentStore: "\(name) cannot become leader: its derived data differ from those of most voters."
                 case .incompleteIndex: "\(name) cannot become leader: its search index is not complete yet."
                 case .wrongClock: "\(name) cannot become leader: its clock is wrong."
+                case .behind: "\(name) cannot become leader: it needs a Raft snapshot after the upgrade."
                 }
             return NodeError(
                 .refused, sentence, remedy: "`esep node status` on that node says more. Name another voter, or wait.",

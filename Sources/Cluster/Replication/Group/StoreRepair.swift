@@ -10,8 +10,7 @@ import Wire
 ///
 /// A member that differs from most voters installs a snapshot from the leader. A leader that differs first transfers
 /// leadership (`LeadershipHandover`). If no checksum has a majority, the correct state is unknown: no store is
-/// replaced, and an operator must investigate. The exception is an upgrade from below level 4. Voters that stopped at
-/// different entries then number persons differently. Each numbering is valid, and the leader's wins.
+/// replaced, and an operator must investigate. A member that is behind after an upgrade installs a snapshot, too.
 package struct StoreRepair {
     let directory: NodeDirectory
     let store: CentreStore
@@ -20,13 +19,12 @@ package struct StoreRepair {
     let sender: SnapshotSender
     let receiver: SnapshotReceiver
     let states: DivergenceWatch
-    let level: GroupLevel
     let restart: CentreRestart
     let logger: Logger
 
     package init(
         directory: NodeDirectory, store: CentreStore, node: CentreNode, peers: Peers, sender: SnapshotSender,
-        receiver: SnapshotReceiver, states: DivergenceWatch, level: GroupLevel, restart: CentreRestart, logger: Logger
+        receiver: SnapshotReceiver, states: DivergenceWatch, restart: CentreRestart, logger: Logger
     ) {
         self.directory = directory
         self.store = store
@@ -35,7 +33,6 @@ package struct StoreRepair {
         self.sender = sender
         self.receiver = receiver
         self.states = states
-        self.level = level
         self.restart = restart
         self.logger = logger
     }
@@ -70,9 +67,9 @@ package struct StoreRepair {
         states.note(state.sums, of: peer)
         let published = node.published
         guard state.wantsCopy, published.standing?.role == .leader, published.isMember(peer), !isStray(replica),
-            !sender.serves(peer)
+            store.upgrade == .current, !sender.serves(peer)
         else { return }
-        level.copyNeeded(by: peer)
+        sender.needed(by: peer)
     }
 
     private func isStray(_ member: ReplicaID) -> Bool {
@@ -87,7 +84,9 @@ package struct StoreRepair {
         let (finding, isNew) = states.compare(among: membership.voters)
         if isNew, let finding { report(finding) }
         if isNew { node.give(.strays((finding?.members ?? []).filter(isStray))) }
-        if needsLeaderSnapshot(finding, published.standing?.role), !hasRenewedStore, states.markSnapshotNeeded() {
+        let isBehind = store.upgrade == .behind
+        if isBehind || isStray(replica) && !hasRenewedStore, states.markSnapshotNeeded() {
+            if isBehind { logger.notice("this node was upgraded at another log entry: it fetches a Raft snapshot") }
             node.give(.awaitsCopy)
         }
         guard states.wantsCopy, published.standing?.role != .leader, let head = receiver.head,
@@ -95,14 +94,9 @@ package struct StoreRepair {
         else { return }
         guard await node.head(at: head.mark.index) == head else { return receiver.discard() }
         logger.notice(
-            "stopping: a Raft snapshot replaces the store of this node, which differs from most others",
+            "stopping: a Raft snapshot replaces the store of this node, which differs from the leader's",
             metadata: ["index": "\(head.mark.index)"])
         restart.renewStore(head)
-    }
-
-    /// True if this node must install a snapshot from the leader.
-    private func needsLeaderSnapshot(_ finding: StateComparison.Finding?, _ role: Replica.RoleStatus.Role?) -> Bool {
-        if case .disputed? = finding { store.isUpgraded && role == .follower } else { isStray(replica) }
     }
 
     /// True if a snapshot has replaced the store a short time ago.
@@ -135,9 +129,6 @@ package struct StoreRepair {
                 : "\(what): it will repair itself from a Raft snapshot"
         case .disputed(let members, let index):
             let names = members.map(name).joined(separator: " and ")
-            if store.isUpgraded, !hasRenewedStore {
-                return "\(names) were upgraded at different log entries: followers fetch a Raft snapshot"
-            }
             return
                 "the registers and other derived data of \(names) differ at log entry \(index), and nothing shows "
                 + "which are right: stop one after the other, and run `esep node verify` on each"

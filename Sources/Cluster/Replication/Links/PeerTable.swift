@@ -114,6 +114,6 @@ struct PeerTable {
 extension Transport.Connection {
     /// Sends the state of this node in the form that the program at the other end can read.
     func report(_ state: PeerState) {
-        post(.peer(.state(state.readable(at: greeting.programLevel))), .control)
+        post(.peer(.state(state)), .control)
     }
 }

@@ -31,8 +31,8 @@ package final class Peers: Sendable {
         var question: @Sendable (_ bytes: [UInt8], _ node: ReplicaID, _ name: String) async -> [UInt8]
         /// Checks a greeting. Returns why the connection is refused, or nil if it is accepted.
         var greeting: @Sendable (Greeting, ReplicaID) -> String?
-        /// The levels that this node sends in its greeting.
-        var level: LevelInForce
+        /// The level of the group, which this node sends in its greeting.
+        var groupLevel: @Sendable () -> Level
         /// The last index of this node's log, which it sends in its greeting.
         var logEnd: @Sendable () -> UInt64
     }
@@ -105,11 +105,8 @@ package final class Peers: Sendable {
             ? own.name : state.withLock { $0.known[replica]?.name ?? $0.states[replica]?.state.name }
     }
 
-    /// Returns the highest level of a node's program, or nil if the node has no connection now.
-    package func programLevel(of replica: ReplicaID) -> Level? { newest(replica)?.greeting.programLevel }
-
-    /// Returns the level with which a node has greeted, or nil if the node has no connection now.
-    func greetedLevel(of replica: ReplicaID) -> Level? { newest(replica)?.greeting.level }
+    /// Returns the major version of a node's program, or nil if the node has no connection now.
+    package func level(of replica: ReplicaID) -> Level? { newest(replica)?.greeting.level }
 
     package func address(of replica: ReplicaID) -> String? {
         replica == own.replica
@@ -189,10 +186,10 @@ package final class Peers: Sendable {
         return await reply.value()
     }
 
-    /// Returns the time of the last backup of a member's keys; nil if the member is disconnected or does not report it.
+    /// Returns the time of the last backup of a member's keys; nil if the member is disconnected.
     package func keysSaved(at replica: ReplicaID) -> UInt64? {
         if replica == own.replica { return state.withLock { $0.ownState }?().keysSavedMilliseconds }
-        return programLevel(of: replica) ?? .first >= .fifth ? lastState(of: replica)?.keysSavedMilliseconds : nil
+        return lastState(of: replica)?.keysSavedMilliseconds
     }
 
     /// Returns the time of the oldest backup of a member's keys; 0 if there is none, or if the member does not report
@@ -234,8 +231,8 @@ package final class Peers: Sendable {
     private func dial(_ address: String) async {
         defer { state.withLock { _ = $0.dialling.remove(address) } }
         guard let (host, port) = HostAndPort.parse(address) else { return }
-        guard let level = state.withLock({ $0.handlers })?.level else { return }
-        var configuration = Configuration(member: level)
+        guard let groupLevel = state.withLock({ $0.handlers })?.groupLevel else { return }
+        var configuration = Configuration(groupLevel: groupLevel)
         configuration.logEnd = { self.state.withLock { $0.handlers }?.logEnd() ?? 0 }
         configuration.connectMilliseconds = 1_500
         let identity = certificate.identity
@@ -328,6 +325,9 @@ package final class Peers: Sendable {
         }
         if let refusal = handlers.greeting(connection.greeting, replica) {
             refusals.note(name, refusal)
+            if let address = address(of: replica) {
+                faults.note(address, node: name, LinkFault(cause: .rejected, reason: refusal))
+            }
             return connection.close(refusal)
         }
         guard admits(connection, replica, name: name) else { return }

@@ -14,7 +14,7 @@ package struct AskedVoters: Codable, Sendable, Equatable {
         /// Last entry of its Raft log.
         package var last: UInt64 = 0
         /// Time of the operation that removed the asking node, in Unix milliseconds; 0 if it is not known. Nil if the
-        /// asking node is a member, or if the other program is too old to say it.
+        /// asking node is a member.
         package var removed: UInt64?
     }
 

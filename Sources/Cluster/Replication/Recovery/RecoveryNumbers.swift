@@ -28,7 +28,6 @@ struct RecoveryNumbers: Equatable {
         // Later recoveries need greater generations, even if the clock is far ahead.
         let second = UInt32(min(wallMilliseconds / 1000, UInt64(UInt32.max) - 1_000_000))
         if number < Self.plenty { number += Self.gap * (second % Self.choices) }
-        // Voters of earlier levels skip the same seats after every large generation.
-        if own.level ?? 0 >= Level.fifth.number { generation = max(generation, second) }
+        generation = max(generation, second)
     }
 }

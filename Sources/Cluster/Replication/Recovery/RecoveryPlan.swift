@@ -18,7 +18,7 @@ package struct RecoveryPlan: Codable, Sendable, Equatable {
     package var generation: UInt32
     package var number: UInt32
     package var term: UInt64
-    /// Names of the voters that did not answer and whose files are not in this plan. Nil in plans of earlier releases.
+    /// Names of the voters that did not answer and whose files are not in this plan.
     package var silent: [String]?
 
     /// Node of the centre as the operator sees it.

@@ -107,7 +107,6 @@ package struct RivalCentres {
             """
         outside.refused(sentence)
         peers.refuse(state.replica, sentence)
-        guard let level = peers.programLevel(of: state.replica), level >= .fourth else { return }
         peers.post(.refused(refusal), to: state.replica)
     }
 
@@ -153,11 +152,10 @@ package struct RivalCentres {
     /// Answers a node whose number is no member of the group and can never become one, then closes the connection.
     func dismiss(_ connection: Transport.Connection, _ peer: ReplicaID, name: String) async {
         peers.refuse(peer, "its number is no member of the centre and can never become one")
-        let level = connection.greeting.programLevel
-        if level >= .fourth, let removal = removal(of: peer) { connection.post(.peer(.refused(removal)), .control) }
+        if let removal = removal(of: peer) { connection.post(.peer(.refused(removal)), .control) }
         // The peer may not know that the centre was recovered without it. This state contains the generation.
         connection.report(addresses.ownState())
-        if level >= .fourth, addresses.generation > 0, let refusal = await refusal(on: connection) {
+        if addresses.generation > 0, let refusal = await refusal(on: connection) {
             take(refusal, from: peer, name: name)
         }
         connection.close("number \(peer) is no member of the centre: join again with a new token")
@@ -208,8 +206,7 @@ package struct RivalCentres {
         guard !former.isEmpty else { return }
         let published = node.published
         let inquiry = VoterInquiry(
-            identity: own.identity, level: store.levelInForce.highest, groupLevel: store.levelInForce.current,
-            logEnd: published.last.number,
+            identity: own.identity, logEnd: published.last.number,
             state: PeerState(
                 replica: replica, name: peers.own.name, address: peers.own.address, applied: published.applied,
                 term: published.standing?.term ?? 0, leader: replica, generation: recovery.generation,
@@ -221,8 +218,8 @@ package struct RivalCentres {
                 stopPermanently(Self.voidRecovery(name, reply.answer.name))
                 throw NodeError(.refused, Self.voidRecovery(name, reply.answer.name), remedy: EndMark.remedy)
             case .rivalQuorum: throw .rivalQuorum(name, reply.answer.name)
-            // An earlier release sends no verdict.
-            case nil where !reply.wasSentState && reply.answer.leader != nil:
+            // A voter with another major version sends no verdict.
+            case nil where reply.isOfOtherRelease && reply.answer.leader != nil:
                 throw .rivalQuorum(name, reply.answer.name)
             case .removed, nil: continue
             }

@@ -57,7 +57,7 @@ package struct RollbackWatch: Sendable {
         }
         logger.critical("\(name) has proved that \(Rollback.reason)")
         // If the entry is not committed, the next hello of the refused node proposes it again.
-        if store.levelInForce.current >= .sixth { _ = await node.act([.control(entry)]).value() }
+        _ = await node.act([.control(entry)]).value()
         for (_, connection) in node.lines.all where connection.peer?.name != name { connection.close(Rollback.reason) }
         return true
     }

@@ -44,16 +44,13 @@ package struct StoppedNodeSummary: Codable, Sendable, Equatable {
         package var authors: [Author]
         /// Last entries of the Raft log, in order.
         package var tail: [Line]
-        /// True if the files were copied or restored from a backup, so that the node cannot vote. Nil in summaries of
-        /// earlier releases.
+        /// True if the files were copied or restored from a backup, so that the node cannot vote.
         package var isCopied: Bool?
         /// Part of the Raft log that the disk has lost, so that the node cannot vote. `last` is the entry before it.
-        /// Nil if the log is whole, and in summaries of earlier releases.
+        /// Nil if the log is whole.
         package var damage: String?
-        /// Nodes of the centre that this node knows, removed ones included. Nil in summaries of earlier releases.
+        /// Nodes of the centre that this node knows, removed ones included.
         package var members: [Member]?
-        /// Level of the group. Nil in summaries of earlier releases.
-        package var level: UInt32?
         /// True if a territory has proved that the centre was reset to an older state; nil otherwise.
         package var isRolledBack: Bool?
     }
@@ -182,7 +179,7 @@ extension StoppedNodeSummary.Centre {
             damage: store.damage?.description,
             members: try store.members().map {
                 StoppedNodeSummary.Member(number: $0.replica.number, name: $0.name, address: $0.address)
-            }, level: try store.level().number, isRolledBack: try store.rollback().map { _ in true })
+            }, isRolledBack: try store.rollback().map { _ in true })
     }
 }
 

@@ -4,12 +4,9 @@ package import Transport
 import Wire
 
 /// Questions to running nodes of the centre, each on a connection of its own. The node asks with its certificate, like
-/// a member that connects. Every release then answers with its state, which names the leader.
+/// a member that connects. Each node then answers with its state, which names the leader.
 package struct VoterInquiry: Sendable {
     let identity: Transport.Identity
-    /// Level that the greeting promises to support. Above the group's level, it could let the leader raise that level.
-    let level: Level
-    let groupLevel: Level
     /// Last index of the node's Raft log. Other nodes refuse a process that has less than it had before.
     let logEnd: UInt64
     /// State of a recovered node. Voters from before the recovery then decide which centre continues. Nil for a stopped
@@ -18,10 +15,8 @@ package struct VoterInquiry: Sendable {
 
     struct Reply: Sendable {
         var answer: AskedVoters.Answer
-        /// True if `state` was sent to the node. Releases below level 4 do not get it: they would yield even with a
-        /// quorum.
-        var wasSentState: Bool
         var refusal: PeerRefusal?
+        var isOfOtherRelease = false
     }
 
     /// Timeouts. An unreachable address takes the whole connect timeout.
@@ -43,7 +38,8 @@ package struct VoterInquiry: Sendable {
 
     private func ask(_ address: String) async -> Reply? {
         guard let (host, port) = HostAndPort.parse(address) else { return nil }
-        var configuration = Configuration(level: level) { [groupLevel] in groupLevel }
+        // No node may stop because of a question, so the greeting names no level of a group.
+        var configuration = Configuration { .first }
         let logEnd = logEnd
         configuration.logEnd = { logEnd }
         configuration.connectMilliseconds = Self.connectMilliseconds
@@ -57,7 +53,7 @@ package struct VoterInquiry: Sendable {
         } catch {
             return nil
         }
-        let wasSentState = state != nil && connection.greeting.programLevel >= .fourth
+        let wasSentState = state != nil
         let limit = Task {
             try await Task.sleep(for: wasSentState ? Self.judgementTime : Self.patience)
             connection.close("the answer took too long")
@@ -69,9 +65,9 @@ package struct VoterInquiry: Sendable {
         guard let peer = connection.peer, let replica = peer.replica else { return nil }
         var reply = Reply(
             answer: AskedVoters.Answer(
-                name: peer.name, number: replica.number, address: address, last: connection.greeting.logEnd),
-            wasSentState: wasSentState)
-        if wasSentState, let state { connection.post(.peer(.state(state)), .control) }
+                name: peer.name, number: replica.number, address: address, last: connection.greeting.logEnd))
+        reply.isOfOtherRelease = connection.greeting.refusalOfMember(release: Release.software) != nil
+        if let state { connection.post(.peer(.state(state)), .control) }
         var messages = connection.messages.makeAsyncIterator()
         while let message = try? await messages.next() {
             switch message {
@@ -99,8 +95,7 @@ extension VoterInquiry {
         else { return nil }
         let addresses =
             (centre.members ?? []).map(\.address) + configuration.centre + (configuration.formerCentre ?? [])
-        let level = Level(number: centre.level ?? Level.newest.number)
-        let inquiry = VoterInquiry(identity: identity, level: level, groupLevel: level, logEnd: centre.last)
+        let inquiry = VoterInquiry(identity: identity, logEnd: centre.last)
         return AskedVoters(answers: await inquiry.ask(addresses).map(\.answer))
     }
 }

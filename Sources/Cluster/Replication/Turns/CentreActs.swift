@@ -28,6 +28,7 @@ package struct CentreActs: Sendable {
             acts.contains(where: \.needsTrial) ? try await commitAfterTrial(acts) : await node.act(acts).value()
         guard outcomes.count == acts.count else { throw .stopping }
         if case .refused(OwnOutcome.diskFull, _)? = outcomes.first { throw NodeError(Unavailability.diskFull) }
+        if case .refused(OwnOutcome.draining, _)? = outcomes.first { throw .draining }
         return outcomes
     }
 
@@ -35,7 +36,7 @@ package struct CentreActs: Sendable {
         // A dry run proves something only on a store that has the entries of all earlier leaders.
         let published = node.published
         if published.isWaitingForSpace { throw NodeError(Unavailability.diskFull) }
-        if published.openTerm == nil || published.isRising, await node.readable(.cards) == nil {
+        if published.openTerm == nil, await node.readable(.cards) == nil {
             return acts.map { _ in .notLeading }
         }
         return try await node.trials.commitIfApplicable(acts) { await node.act(acts).value() }
@@ -59,12 +60,11 @@ package struct CentreActs: Sendable {
     ///
     /// A leader has applied every acknowledged write. The audit log entry commits only if the node still leads in the
     /// same term (design, "National query"), so the read needs no other quorum check. A node that does not lead returns
-    /// a confirmed index and no term. The entry may need a new feature level, so the read also waits for a pending
-    /// upgrade of the level.
+    /// a confirmed index and no term.
     package func leaderPosition() async throws(NodeError) -> (position: UInt64, term: Term?) {
         if let read = FollowerReads.current { return (read.confirmed.index, nil) }
         let published = node.published
-        guard let term = published.openTerm, !published.isRising else { return (try await confirmedReadIndex(), nil) }
+        guard let term = published.openTerm else { return (try await confirmedReadIndex(), nil) }
         return (published.applied.number, term)
     }
 
@@ -125,7 +125,6 @@ package struct CentreActs: Sendable {
     /// Throws while a reset or recovered centre can have officers who were dismissed after its last entry.
     package func requireCurrentOfficers() throws(NodeError) {
         let store = node.store
-        guard store.levelInForce.current >= .sixth else { return }
         guard try NodeError.translated(store.rollback()) == nil else { throw .rolledBack }
         guard node.knownLostActs.withLock({ $0 }) != false else { return }
         let examined = node.published.openTerm == nil ? Int.max : node.examinedLostActs.withLock { $0 }
@@ -148,6 +147,7 @@ package struct CentreActs: Sendable {
         switch refusal {
         case .refused(OwnOutcome.diskFull, _): throw NodeError(Unavailability.diskFull)
         case .refused(OwnOutcome.stopping, _): throw .stopping
+        case .refused(OwnOutcome.draining, _): throw .draining
         case .refused(OwnOutcome.unreadable, let reason):
             throw NodeError(.refused, "The audit log cannot store this query, so the result is withheld: \(reason).")
         default:
@@ -174,6 +174,10 @@ package struct CentreActs: Sendable {
 }
 
 extension NodeError {
+    package static let draining = NodeError(
+        .starting, "The centre is being stopped for an upgrade. Nothing was done.",
+        remedy: "Try again in two minutes. Territories continue to register documents.")
+
     package static let rolledBack = NodeError(
         .readOnly,
         """

@@ -24,8 +24,9 @@ extension CentreNode {
         package var standing: Replica.RoleStatus?
         /// Term in which this node leads and has applied everything that was acknowledged before; nil otherwise.
         package var openTerm: Term?
-        /// True while the level of the group can rise.
-        var isRising = false
+        package var isDraining = false
+        /// Last index of the log; nil unless this node leads and drains.
+        package var drainedIndex: LogIndex?
         package var membership: Membership?
         /// Newest committed membership. A node that it retires can never return.
         var committedMembership: Membership?
@@ -46,8 +47,11 @@ extension CentreNode {
         package var leadObstacles: [ReplicaID: LeadershipObstacle] = [:]
         /// Milliseconds by which this node's clock is ahead of the other members'; nil if no other clock is known.
         package var clockAhead: Int64?
-        /// The highest level that each connected node supports, and that of this node.
-        package var supportedLevels: [ReplicaID: Level] = [:]
+        package var upgrade = UpgradeState.current
+        /// States of the connected nodes, as far as the event loop knows them.
+        var peerUpgrades: [ReplicaID: UpgradeState] = [:]
+        /// Voters that keep this pending member from campaigning: absent ones, and those that were migrated later.
+        package var awaitedVoters: [ReplicaID] = []
 
         package func isMember(_ peer: ReplicaID) -> Bool { membership?.isMember(peer) ?? false }
 

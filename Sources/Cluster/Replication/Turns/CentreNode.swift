@@ -110,7 +110,7 @@ package actor CentreNode: EventLoopActor {
         (questions, questionInput) = AsyncStream.makeStream(bufferingPolicy: .bufferingOldest(Self.questionsWaiting))
         self.onFatal = onFatal
         // Other nodes compare this index with the last one that this node has reported, from the first connection on.
-        publishing.withLock { $0.last = role.replica.lastMark.index }
+        publishing.withLock { ($0.last, $0.upgrade) = (role.replica.lastMark.index, role.upgrade) }
     }
 
     /// Submits a message of another voter to the next turn. If the current turn waits for a slow disk,
@@ -241,7 +241,8 @@ package actor CentreNode: EventLoopActor {
             state.deliveries = role.deliveries
             state.downlinksTaken = role.downlinksTaken
             state.openTerm = role.openTerm
-            state.isRising = role.isRising
+            state.drainedIndex = role.drainedIndex
+            state.isDraining = role.isDraining
             state.followers = role.replica.followers
             state.caughtUp = Set(state.followers.map(\.id).filter(role.isCaughtUp))
             state.last = role.replica.lastMark.index
@@ -253,7 +254,9 @@ package actor CentreNode: EventLoopActor {
             state.needsApplierReports = role.needsApplierReports
             state.clockAhead = role.clockAhead(moment)
             state.clockFault = role.clockFault
-            state.supportedLevels = role.supportedLevels
+            state.upgrade = role.upgrade
+            state.peerUpgrades = role.peerUpgrades
+            state.awaitedVoters = role.awaitedVoters
             state.leadObstacles = role.leadObstacles
         }
     }
@@ -367,10 +370,9 @@ package actor CentreNode: EventLoopActor {
         case .readDownlink(let session, let territory, let first, let maximumBytes):
             let known = lines.level(of: session)
             readInBackground { [self] store throws(StorageError) in
-                var items = try store.downlink(of: territory, from: first, maximumBytes: maximumBytes)
-                // Items that an older release cannot read wait until the territory has a newer program.
-                if known < store.levelInForce.current { items = DownlinkItem.readable(items, at: known) }
-                if known.blockCipher == .gcm { items = DownlinkItem.resealedWithGCM(items) }
+                let stored = try store.downlink(of: territory, from: first, maximumBytes: maximumBytes)
+                // Items that the territory's program cannot read wait for its upgrade.
+                let items = DownlinkItem.readable(stored, at: known)
                 let newest = try duties.checkpoint()
                 checkpoint.withLock { $0 = newest }
                 return .downlinkRead(session, first: first, items: items)
@@ -385,8 +387,7 @@ package actor CentreNode: EventLoopActor {
             downlink.checkpoint = checkpoint.withLock { $0 }
             lines.send(.downlink(downlink), to: session)
         case .send(let session, .logs(let logs)):
-            // An older release closes the connection at this message.
-            if lines.level(of: session) >= .fifth { lines.send(.logs(duties.addKeys(logs)), to: session) }
+            lines.send(.logs(duties.addKeys(logs)), to: session)
         case .send(let session, let message):
             lines.send(message, to: session)
             seatings.give(session.number, message)

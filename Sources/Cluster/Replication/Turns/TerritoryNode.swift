@@ -308,7 +308,7 @@ package actor TerritoryNode: EventLoopActor {
         case .recorded(let ticket, let at): recordings.give(ticket.number, .success(at))
         case .carried(let ticket, let outcome): receipts.give(ticket.number, outcome)
         case .send(let session, let message):
-            lines.send(message.readable(at: lines.level(of: session)), to: session)
+            lines.send(message, to: session)
         case .readLog(let session, let first, let maximumBytes):
             readInBackground { store throws(StorageError) in
                 .logRead(session, first: first, entries: try store.readLog(from: first, maximumBytes: maximumBytes))

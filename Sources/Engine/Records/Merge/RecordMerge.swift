@@ -119,7 +119,7 @@ extension Dot {
     /// *statement*: a write of the whole content of a field. Two concurrent statements replace the same dot, so they
     /// conflict if they differ.
     package static let placeOfStatement = UInt16.max - 3
-    /// Sentinel place that such a statement also replaces, from level 7 on, if its sender did not know the list that it
+    /// Sentinel place that such a statement also replaces if its sender did not know the list that it
     /// overwrites. That list stays as the candidate of a conflict.
     package static let placeOfOverwriting = UInt16.max - 4
 }
@@ -130,7 +130,7 @@ extension Write {
 
 extension [Write] {
     /// Entries that an amendment lists as seen: the record's openings, and for a cancellation also its corrections.
-    /// Empty for an amendment from below level 6.
+    /// A stored amendment can list none.
     package var seenEntries: [LogAddress] {
         filter { $0.field == RecordField.cancelled }.flatMap(\.replaces).filter { $0.place == Dot.placeOfSeen }
             .map(\.at)

@@ -79,18 +79,15 @@ extension Registry {
             }
         }
         let open = own.filter { $0.value.successor == nil }.keys.sorted()
-        if cause == .rebuilt, former.number == 0 || !replacesSeatsIndividually { return .new(replacing: open) }
-        guard open.contains(former), replacesSeatsIndividually || own.keys.max() == former else {
-            throw succeeded(territory)
-        }
+        if cause == .rebuilt, former.number == 0 { return .new(replacing: open) }
+        guard open.contains(former) else { throw succeeded(territory) }
         if cause != .rebuilt, let closed = own[former]?.closed { throw Refusal("closed", closed) }
-        return .new(replacing: replacesSeatsIndividually ? [former] : open)
+        return .new(replacing: [former])
     }
 
     /// Returns the closed logs that a node continues if it joins without replacing another, in ascending order.
     package func orphans(of territory: String) -> [AuthorNumber] {
-        guard replacesSeatsIndividually else { return [] }
-        return authors.filter { $1.territory == territory && $1.closed != nil && $1.successor == nil }.keys.sorted()
+        authors.filter { $1.territory == territory && $1.closed != nil && $1.successor == nil }.keys.sorted()
     }
 
     /// Answers a request whose token or secret has created an author before. A node may repeat a request with the

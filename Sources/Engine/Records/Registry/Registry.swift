@@ -40,9 +40,6 @@ package struct Registry: Sendable {
 
     package var authors: [AuthorNumber: Author]
     package var bodies: [String: Body]
-    /// True from level 5 on. A new seat then ends only the log that it replaces. Before, it ends all logs of its
-    /// territory, and only the newest seat can ask for one.
-    package var replacesSeatsIndividually = false
 
     package init(authors: [AuthorNumber: Author], bodies: [String: Body]) {
         self.authors = authors

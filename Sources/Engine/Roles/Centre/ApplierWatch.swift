@@ -31,12 +31,12 @@ struct ApplierWatch: Sendable {
     private static let reportTicks = 20
     /// Longest wait for a connected voter that has not reached a failed batch: three seconds.
     private static let patienceTicks = 60
-    /// Pause before a rejected log is retried under the same leader and level: one hour.
+    /// Pause before a rejected log is retried under the same leader: one hour.
     private static let retryTicks = 72_000
 
     private var ticks = 0
     private var reports: [ReplicaID: (report: ApplierReport, tick: Int)] = [:]
-    private var holds: [AuthorNumber: (reason: String, level: Level, tick: Int)] = [:]
+    private var holds: [AuthorNumber: (reason: String, tick: Int)] = [:]
     private var failedAt = 0
     var failure: BatchRejection? { didSet { failedAt = ticks } }
 
@@ -47,8 +47,8 @@ struct ApplierWatch: Sendable {
         set { reports[peer] = newValue.map { ($0, ticks) } }
     }
 
-    mutating func hold(after rejection: BatchRejection, at level: Level) {
-        holds[rejection.author] = (rejection.refusal, level, ticks)
+    mutating func hold(after rejection: BatchRejection) {
+        holds[rejection.author] = (rejection.refusal, ticks)
     }
 
     func reasonToHold(_ author: AuthorNumber) -> String? { holds[author]?.reason }
@@ -56,9 +56,9 @@ struct ApplierWatch: Sendable {
     mutating func endLeadership() { holds = [:] }
 
     /// Returns the authors whose logs are retried from now on.
-    mutating func tick(at level: Level) -> [AuthorNumber] {
+    mutating func tick() -> [AuthorNumber] {
         ticks += 1
-        let due = holds.filter { $0.value.level < level || ticks - $0.value.tick >= Self.retryTicks }.keys.sorted()
+        let due = holds.filter { ticks - $0.value.tick >= Self.retryTicks }.keys.sorted()
         for author in due { holds[author] = nil }
         return due
     }

@@ -32,7 +32,7 @@ struct QueuedBatch: Sendable {
         case .batch(let session): .line(session)
         case .copy(let session): .copy(session)
         case .carried(let ticket): .other(ticket)
-        case .own, .start, .time, .level, .numberReport: nil
+        case .own, .start, .time, .numberReport: nil
         }
     }
 

@@ -11,7 +11,7 @@ extension Centre {
     ) {
         ownActs.learn(result.stamp, result.counters)
         nextDue = result.nextDue
-        levels.learn(inForce: result.level)
+        take(result.upgrade, &events)
         for seat in result.seats {
             let before = seats[seat.author]?.cap
             let isFromOtherLead = !isLeader || result.entries.last?.mark.index ?? 0 <= lastBeforeLead
@@ -28,7 +28,7 @@ extension Centre {
             answer(one, &turn, moment)
         }
         // Deferred work continues at once. Only one step is in flight, so other proposals interleave with the steps.
-        if nextDue == Day(0), result.level >= .fourth { proposeTime(&events, moment) }
+        if nextDue == Day(0) { proposeTime(&events, moment) }
         for seat in result.seats where !seat.closed.isEmpty {
             for session in links.sessions(of: seat.author) {
                 with(session, &turn, moment) { $0.retire(seat.closed) }
@@ -41,7 +41,7 @@ extension Centre {
         for territory in Set(result.seats.map(\.territory)).sorted() { downlinkGrew(territory, &turn, moment) }
         for session in links.sessions { sendLogs(to: session, &turn, moment) }
         reads.answer(applied: applied, &turn)
-        let isWhole = levels.areConnected(replica.membership.members, own: replica.id)
+        let isWhole = upgrades.areConnected(replica.membership.members, own: replica.id)
         if let point = cutting.point(applied: applied, durable: result.durable, replica, isWhole: isWhole) {
             events.append(.compact(through: point))
         }

@@ -9,7 +9,7 @@ struct LogDeliverySession: Sendable {
     /// Last list that the node was sent, and the time of that.
     fileprivate var sent: [TerritoryLog] = []
     fileprivate var sentAt: UInt64 = 0
-    /// The node's last report. Nil before the first one: an older version sends none.
+    /// The node's last report. Nil before the first one.
     fileprivate var copies: [LogCopy]?
     /// Authors whose keys were sent in this session.
     fileprivate var keyed: Set<UInt32> = []
@@ -29,7 +29,7 @@ extension Centre {
     /// Sends a node the other logs of its territory if they have changed. A frontier that has only grown waits for the
     /// interval of keep-alives, unless the node delivers that log.
     mutating func sendLogs(to session: Session, _ turn: inout CentreTurn, _ moment: Moment) {
-        guard level >= .fifth, let link = links[session], let own = link.author, link.isStreaming else { return }
+        guard let link = links[session], let own = link.author, link.isStreaming else { return }
         let now = moment.steadyMilliseconds
         var carrier = link.carrier
         var logs = seats.others(beside: own).map { $0.log(state(of: $0, for: carrier, own, now: now)) }
@@ -65,7 +65,7 @@ extension Centre {
     private func other(
         _ author: UInt32, in wanted: TerritoryLog.State, _ session: Session, _ moment: Moment
     ) -> CentreSeat? {
-        guard level >= .fifth, let link = links[session], let own = link.author,
+        guard let link = links[session], let own = link.author,
             let seat = seats.others(beside: own).first(where: { $0.author.number == author }),
             state(of: seat, for: link.carrier, own, now: moment.steadyMilliseconds) == wanted
         else { return nil }
@@ -119,7 +119,7 @@ extension Centre {
     /// have more of it than the centre. Entries that arrive after the log has ended are moved to another log, under
     /// other numbers.
     func awaitsCopy(before reseat: Reseat, on session: Session, now: UInt64) -> Bool {
-        guard level >= .fifth, let seat = seats[AuthorNumber(reseat.author)], seat.isInUse, !seat.awaitsReport,
+        guard let seat = seats[AuthorNumber(reseat.author)], seat.isInUse, !seat.awaitsReport,
             let openedAt = links[session]?.carrier.openedAt
         else { return false }
         // After a disconnection, the partner redials within its longest normal backoff.

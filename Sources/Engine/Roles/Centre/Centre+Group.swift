@@ -1,5 +1,6 @@
 package import Consensus
 import Uplink
+import Wire
 
 /// Raft membership changes, leadership transfers and log compaction.
 extension Centre {
@@ -34,13 +35,13 @@ extension Centre {
     mutating func takeGroup(_ input: CentreInput, _ events: inout [Replica.Event], _ turn: inout CentreTurn) {
         switch input {
         case .unreachable(let peer):
-            levels.supported[peer] = nil
+            upgrades.peers[peer] = nil
             handover.forget(peer)
             voterLag.forget(peer)
             appliers[peer] = nil
             events.append(.unreachable(peer))
         case .reachable(let peer): events.append(.reachable(peer))
-        case .greeted(let peer, let level): levels.note(level, of: peer, own: replica.id)
+        case .greeted(let peer, let state): upgrades.peers[peer] = state
         case .reported(let peer, let obstacle, let laggingAt):
             handover.note(obstacle, of: peer)
             voterLag.note(replica.membership.voters.contains(peer) ? laggingAt : nil, of: peer)
@@ -51,9 +52,8 @@ extension Centre {
             events.append(.electionTicks(ticks + candidacy.extraTicks))
         case .strays(let members): handover.strays = members
         case .change(let ticket, let steps):
-            if let refusal = levels.refusal(of: steps, isLeaderStarting: isLeader && !lead.isReady) {
-                turn.effectsAfterCommit.append(.changed(ticket, refusal))
-                return
+            if isLeader, isDraining || upgrade != .current {
+                return turn.effectsAfterCommit.append(.changed(ticket, .refused(.busy)))
             }
             events.append(.change(context: group.ask(ticket, &nextContext), steps: steps))
         case .transfer(let ticket, let target):

@@ -21,7 +21,7 @@ extension Centre {
         case .welcome(let welcome, let record):
             guard let author = links[session]?.author else { return }
             seats.keep(record, of: author, &turn)
-            seats.certify(author, links[session]?.peer, at: level, &turn)
+            seats.certify(author, links[session]?.peer, &turn)
             turn.isDurable = true
             sendLogs(to: session, &turn, moment)
             turn.effectsAfterCommit.append(.send(session, .welcome(welcome)))
@@ -152,7 +152,7 @@ extension Centre {
             return lookUp(hello, session, &turn)
         }
         var knowledge = seats.knowledge(of: compared, shown: hello.pass)
-        if level >= .seventh { knowledge?.logRefusal = appliers.reasonToHold(author) }
+        knowledge?.logRefusal = appliers.reasonToHold(author)
         knowledge?.isConnected = !links.sessions(of: author).isEmpty
         knowledge?.windowBytes = CentreTurnLimits.window(ofEach: links.sessions.count)
         with(session, &turn, moment) {

@@ -12,17 +12,20 @@ extension Centre {
     /// another salt in between. All operations wait until the entry is in the log, so nothing encrypted with this salt
     /// precedes it.
     mutating func proposeStart(_ events: inout [Replica.Event], _ moment: Moment) {
-        guard case .beforeStart(let term) = lead, isLeader, applied >= lastBeforeLead else { return }
+        guard case .beforeStart(let term) = lead, isLeader, applied >= lastBeforeLead, upgrade != .behind else {
+            return
+        }
         lead = .startProposed(term)
         ownActs.rewind()
-        let entry = ownActs.encode(startEntry, by: clock, moment)
-        propose(.own([entry]), from: .start, &events, moment)
+        let entries = [startEntry, upgradeEntry].compactMap(\.self).map { ownActs.encode($0, by: clock, moment) }
+        propose(.own(entries), from: .start, &events, moment)
     }
 
     /// Proposes an entry that holds only the leader's time, if a grace period has expired by this clock. All voters
     /// then process the expiry at the same log index, without waiting for another proposal.
     mutating func proposeTime(_ events: inout [Replica.Event], _ moment: Moment) {
-        guard doesOwnWork, isLeader, lead.isReady, !isTimeProposed, voterLag.allowsDeferredWork, let nextDue,
+        guard doesOwnWork, isLeader, lead.isReady, !isDraining, !isTimeProposed, voterLag.allowsDeferredWork,
+            let nextDue,
             nextDue < Day(milliseconds: moment.wallMilliseconds)
         else {
             return
@@ -36,11 +39,13 @@ extension Centre {
     mutating func proposeActs(_ events: inout [Replica.Event], _ turn: inout CentreTurn, _ moment: Moment) {
         guard lead.isReady else { return }
         for (ticket, acts) in ownActs.release(uncommitted: underWay.tickets) {
-            if underWay.bytes + ownActs.bytes >= CentreTurnLimits.waitingBytes {
+            if isDraining {
+                turn.answer(ticket, .refused(code: OwnOutcome.draining, reason: "the centre drains"), acts: acts.count)
+            } else if underWay.bytes + ownActs.bytes >= CentreTurnLimits.waitingBytes {
                 turn.answer(ticket, .busy, acts: acts.count)
             } else if seats.isRecoveringNumbers, acts.contains(where: \.drawsNumber) {
                 turn.answer(ticket, .numbersMissing, acts: acts.count)
-            } else if let full = ownActs.add(ticket, acts, at: level, by: clock, &turn, moment) {
+            } else if let full = ownActs.add(ticket, acts, by: clock, &turn, moment) {
                 propose(full, &events, moment)
             }
         }
@@ -55,6 +60,7 @@ extension Centre {
 
     /// Proposes the reports of received numbers. They must precede the batches of their nodes.
     mutating func proposeNumberReports(_ events: inout [Replica.Event], _ moment: Moment) {
+        guard !isDraining else { return }
         let all = numberReports
         numberReports = []
         guard isLeader else { return }
@@ -96,7 +102,6 @@ extension Centre {
             let reason = "the lead of the centre changed: the act may or may not be done"
             for share in shares { turn.answer(share.ticket, .indefinite(reason: reason), acts: share.acts) }
         case .time: isTimeProposed = false
-        case .level: levels.proposed = nil
         case .start:
             // The log has no start entry. The next turn proposes it again while this replica leads.
             if isLeader, let term = lead.term { lead = .beforeStart(term) }
@@ -122,11 +127,11 @@ extension Centre {
             switch proposed.origin {
             case .batch, .copy, .carried: turn.immediateEffects.append(.prepare(first, payload: proposed.payload))
             case .own where proposed.isLong: turn.immediateEffects.append(.prepare(first, payload: proposed.payload))
-            case .own, .start, .time, .level, .numberReport: break
+            case .own, .start, .time, .numberReport: break
             }
         case .refused(let context, let refusal): refused(context, refusal, &turn, moment)
         case .readReady(let context, let index):
-            let hello = reads.confirm(context, at: index, applied: applied, isOpen: openTerm != nil && !isRising, &turn)
+            let hello = reads.confirm(context, at: index, applied: applied, isOpen: openTerm != nil, &turn)
             if let hello { judge(hello, &turn, moment) }
         case .drawElectionTicks(let range): turn.immediateEffects.append(.drawElectionTicks(range))
         case .load(let load): turn.immediateEffects.append(.loadLog(load))
@@ -150,7 +155,7 @@ extension Centre {
             if !proposed.numbers.isEmpty { ownActs.rewind(underWay: underWay.all) }
             let outcome = OwnOutcome.refused(code: "not-now", reason: "the centre takes nothing now: \(refusal)")
             for share in shares { turn.answer(share.ticket, outcome, acts: share.acts) }
-        case .batch, .copy, .carried, .start, .time, .level, .numberReport:
+        case .batch, .copy, .carried, .start, .time, .numberReport:
             lost(proposed, &turn, moment)
         }
     }
@@ -171,7 +176,7 @@ extension Centre {
         if lead != .none { leadLostAt = moment.steadyMilliseconds }
         lead = .none
         isTimeProposed = false
-        levels.proposed = nil
+        drainEnd = nil
         appliers.endLeadership()
         group.leadershipMoved(applied, &turn)
         for (ticket, acts) in ownActs.release(uncommitted: 0) { turn.answer(ticket, .notLeading, acts: acts.count) }

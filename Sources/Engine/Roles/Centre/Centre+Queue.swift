@@ -6,7 +6,7 @@ import Wire
 extension Centre {
     /// Proposes waiting batches while the log has room.
     mutating func proposeQueued(_ events: inout [Replica.Event], _ turn: inout CentreTurn, _ moment: Moment) {
-        guard isLeader else { return }
+        guard isCurrentLeader, !isDraining else { return }
         // Callers wait for their operations to commit, so fewer batch bytes are proposed while any is in flight.
         var left = underWay.tickets == 0 ? CentreTurnLimits.pieceBytes : CentreTurnLimits.pieceBytesBesideActs
         left = min(left, voterLag.room)

@@ -2,7 +2,7 @@ import Consensus
 import Records
 package import Wire
 
-/// Batches that fail at apply. A voter never skips a batch by itself, because another release may apply it.
+/// Batches that fail at apply. A voter never skips a batch by itself, because another voter may apply it.
 ///
 /// 1. The applier waits before the batch, and the node reports the failure to the other members.
 /// 2. If no voter has applied the batch, the leader appends a rejection. Every member then skips the batch.
@@ -18,7 +18,7 @@ extension Centre {
         let isAlone = isLeader && replica.membership.isSoleVoter(replica.id)
         let lacksFormerVoters = isAlone && !isUnacknowledged(failure.batch)
         let isLocal = Quorum.holds(replica.membership) { hasApplied(failure.batch, $0) }
-        return level < .sixth || lacksFormerVoters || isLocal ? failure : nil
+        return lacksFormerVoters || isLocal ? failure : nil
     }
 
     var undecidedFailure: BatchRejection? {
@@ -30,7 +30,7 @@ extension Centre {
         appliers[member].map { $0.applied >= index && $0.lastRejection <= replica.commitIndex } ?? false
     }
 
-    /// A report from an earlier term does not count: the member may have been upgraded and elected since.
+    /// A report from an earlier term does not count: the member may have been repaired and elected since.
     private func hasFailed(_ index: LogIndex, _ member: ReplicaID) -> Bool {
         member == replica.id || appliers[member].map { $0.failedBatch == index && $0.term == standing.term } ?? false
     }
@@ -45,13 +45,13 @@ extension Centre {
     }
 
     mutating func proposeRejection(_ events: inout [Replica.Event], _ moment: Moment) {
-        guard let failure = undecidedFailure, isLeader, level >= .sixth, isUnacknowledged(failure.batch) else { return }
+        guard let failure = undecidedFailure, isLeader, isUnacknowledged(failure.batch) else { return }
         let group = replica.membership
         let others = group.members.filter { group.isVoter($0) && !hasFailed(failure.batch, $0) }
         guard Quorum.holds(group, { !others.contains($0) }), !others.contains(where: { hasApplied(failure.batch, $0) }),
-            !appliers.awaitsSlowVoters || others.allSatisfy({ levels.supported[$0] == nil })
+            !appliers.awaitsSlowVoters || others.allSatisfy({ upgrades.peers[$0] == nil })
         else { return }
-        appliers.hold(after: failure, at: level)
+        appliers.hold(after: failure)
         // No caller waits for the result. If the replica refuses the proposal, the next turn repeats it.
         let proposal = Proposal(leaderMilliseconds: moment.wallMilliseconds, payload: .rejection(failure))
         events.append(.propose(context: nextContext, payloads: [proposal.encoded()]))
@@ -72,7 +72,7 @@ extension Centre {
 
     /// Closes the sessions of territories whose logs are due for a retry, so that they resend the discarded batches.
     mutating func retryHeldLogs(_ turn: inout CentreTurn) {
-        for author in appliers.tick(at: level) {
+        for author in appliers.tick() {
             for session in links.sessions where links[session]?.peer.territory == seats[author]?.territory {
                 close(session, "the centre retries entries that it failed to apply", &turn)
             }

@@ -47,13 +47,12 @@ extension Centre {
         }
     }
 
-    /// Reads entries of a former log, or from level 5 on of a seat in use. Only the territory that wrote the log
+    /// Reads entries of a former log, or of a seat in use. Only the territory that wrote the log
     /// receives them.
     mutating func readFormer(
         _ ask: FormerLogRequest, _ session: Session, _ turn: inout CentreTurn, _ moment: Moment
     ) {
         guard let link = links[session], let former = seats[AuthorNumber(ask.author)],
-            former.successor != nil || level >= .fifth,
             former.territory == link.peer.territory, ask.after < former.frontier
         else { return with(session, &turn, moment) { $0.formerRead(nil, now: moment.steadyMilliseconds) } }
         turn.immediateEffects.append(.readFormer(session, ask))

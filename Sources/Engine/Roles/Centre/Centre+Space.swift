@@ -8,11 +8,11 @@ extension Centre {
     package mutating func handleWhileDiskFull(_ input: CentreInput, at moment: Moment) -> Bool {
         switch input {
         case .tick, .received, .partialMessage, .traffic, .peer, .reachable, .submit, .read, .linkUp, .change,
-            .transfer, .carried, .carriedReport, .progress, .applierReported, .unreadable:
+            .transfer, .carried, .carriedReport, .progress, .applierReported, .unreadable, .drain:
             return false
-        case .greeted(let peer, let level): levels.note(level, of: peer, own: replica.id)
+        case .greeted(let peer, let state): upgrades.peers[peer] = state
         case .unreachable(let peer):
-            levels.supported[peer] = nil
+            upgrades.peers[peer] = nil
             handover.forget(peer)
         case .reported(let peer, let obstacle, _): handover.note(obstacle, of: peer)
         case .strays(let members): handover.strays = members

@@ -16,6 +16,7 @@ import Wire
 /// 5. A grace period expires through a proposal with the leader's time, never by a replica's own clock. So all voters
 ///    agree.
 /// 6. A new leader proposes its start entry, which names its salt, before any operation.
+/// 7. After an upgrade, only a member whose store counts leads (`UpgradeWatch`).
 ///
 /// The type holds no rows of the store. `CentreInput.applied` reports what the applier did.
 package struct Centre: Sendable {
@@ -45,7 +46,9 @@ package struct Centre: Sendable {
     var clock = ClockWatch()
     var nextContext: UInt64 = 1
     var group = PendingGroupChanges()
-    var levels: GroupLevels
+    var upgrades: UpgradeWatch
+    /// Monotonic time at which the drain ends; nil without a drain.
+    var drainEnd: UInt64?
     var handover = LeadershipHandover()
     var cutting: LogCompactionPolicy
     var isStarting = true
@@ -80,7 +83,7 @@ package struct Centre: Sendable {
         pace = start.pace
         rejections = start.rejections
         cutting = LogCompactionPolicy(start.log)
-        levels = GroupLevels(inForce: start.level, newest: start.newest)
+        upgrades = UpgradeWatch(own: start.upgrade, waitsForAbsentVoters: start.waitsForAbsentVoters)
     }
 
     package var standing: Replica.RoleStatus { replica.standing }
@@ -117,9 +120,9 @@ package struct Centre: Sendable {
         proposeStart(&events, moment)
         proposeActs(&events, &turn, moment)
         validateHeldHellos(&turn)
-        if isLeader {
+        if isCurrentLeader {
             reads.request(&events, context: &nextContext)
-        } else {
+        } else if !isLeader {
             reads.refuseWaiting(isLedElsewhere: standing.leader != nil, &turn, moment)
         }
         proposeNumberReports(&events, moment)
@@ -164,11 +167,11 @@ package struct Centre: Sendable {
                 return []
             }
         case .carried(let ticket, let batch, let previous, let downlinkTaken):
-            let outcome = isLeader ? seats.judge(carried: batch, downlinkTaken: downlinkTaken, &turn) : .notNow
+            let outcome = isCurrentLeader ? seats.judge(carried: batch, downlinkTaken: downlinkTaken, &turn) : .notNow
             guard let outcome else { return queue.add(batch, previous: previous, for: ticket) }
             turn.effectsAfterCommit.append(.carried(ticket, outcome))
         case .carriedReport(let ticket, let told):
-            guard isLeader else { return turn.effectsAfterCommit.append(.carried(ticket, .notNow)) }
+            guard isCurrentLeader, !isDraining else { return turn.effectsAfterCommit.append(.carried(ticket, .notNow)) }
             propose(.told(told), from: .carried(ticket), &events, moment)
         case .peer(let message):
             takePeer(message, &events, &turn)
@@ -198,6 +201,7 @@ package struct Centre: Sendable {
             clock.trust(moment)
             turn.remarks.append("an operator has confirmed this machine's clock")
         case .indexed: hasIndex = true
+        case .drain: beginDrain(moment)
         case .tick:
             tick(&events, &turn, moment)
         }
@@ -210,8 +214,8 @@ package struct Centre: Sendable {
         ownLag.tick(committed: replica.commitIndex, applied: applied)
         voterLag.tick(replica)
         retryHeldLogs(&turn)
+        endDrainIfDue(&turn, moment)
         proposeTime(&events, moment)
-        raiseLevel(&events, moment)
         let asksTransfer = events.contains { if case .transfer = $0 { true } else { false } }
         group.tick(replica, asksTransfer: asksTransfer, &turn)
         for session in links.sessions {
@@ -231,11 +235,12 @@ package struct Centre: Sendable {
     /// Obstacles to leading, of this node and of the connected ones. A node without any is absent.
     package var leadObstacles: [ReplicaID: LeadershipObstacle] { handover.obstacles }
 
-    /// Transfers leadership to a healthier voter, and tells the replica whether it may lead. Only a wrong clock forbids
-    /// leading. With another obstacle, this node can still be the best leader that the group has.
+    /// Transfers leadership to a healthier voter, and tells the replica whether it may lead. Only a wrong clock and an
+    /// upgrade forbid leading. With another obstacle, this node can still be the best leader that the group has.
     private mutating func checkFitnessToLead(_ events: inout [Replica.Event], _ moment: Moment) {
-        let may = clock.fault == nil
-        handover.note(may ? (hasIndex ? nil : .incompleteIndex) : .wrongClock, of: replica.id)
+        let may = clock.fault == nil && upgrades.allowsLeading(replica)
+        let obstacle = LeadershipObstacle(upgrade: upgrade, hasWrongClock: clock.fault != nil, lacksIndex: !hasIndex)
+        handover.note(obstacle, of: replica.id)
         if let heir, !may && mayLead || handover.beginAttempt(at: moment.steadyMilliseconds) {
             events.append(.transfer(context: nextContext, to: heir))
             nextContext += 1

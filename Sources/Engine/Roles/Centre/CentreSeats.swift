@@ -150,8 +150,8 @@ package struct CentreSeats: Sendable {
         return known == shown
     }
 
-    /// Binds a seat without a key to the key of the node that was just admitted. Seats of release 0.1.0 have no key.
-    func certify(_ author: AuthorNumber, _ peer: CentrePeer?, at level: Level, _ turn: inout CentreTurn) {
+    /// Binds a seat without a key to the key of the node that was just admitted.
+    func certify(_ author: AuthorNumber, _ peer: CentrePeer?, _ turn: inout CentreTurn) {
         guard let seat = seats[author], seat.key == nil, let key = peer?.key else { return }
         turn.immediateEffects.append(.certify(author, name: seat.name, key: key))
     }

@@ -18,12 +18,12 @@ package struct CentreStart: Sendable {
     /// As `CentreApplied.nextDue`.
     package var nextDue: Day?
     package var log: Log
-    /// Level in force after the last applied entry, and the highest level that this node supports.
-    package var level = Level.newest
-    package var newest = Level.newest
+    package var upgrade = UpgradeState.current
+    /// False if a pending member may campaign although a voter is absent.
+    package var waitsForAbsentVoters = true
     /// False if the search index lacks rows. Then nothing can be applied before `CentreInput.indexed`.
     package var hasIndex = true
-    /// False if this node must propose neither deferred work nor a level upgrade, because they cannot be applied.
+    /// False if this node must propose no deferred work, because it cannot be applied.
     package var doesOwnWork = true
     /// Speed of the applier until it reports its progress.
     package var pace = ApplyPace.unlimited

@@ -107,8 +107,8 @@ package enum CentreInput: Sendable {
     case unreachable(ReplicaID)
     /// Bytes of this member arrive. Passed to the replica.
     case reachable(ReplicaID)
-    /// A node of the centre has connected. Its version supports this level and all lower ones.
-    case greeted(ReplicaID, Level)
+    /// A node of the centre has connected, or the state of its store has changed.
+    case greeted(ReplicaID, UpgradeState)
     /// Request to change the group's members, all steps as one change. `EffectAfterCommit.changed` answers it.
     case change(Ticket, [MembershipStep])
     /// Request to transfer leadership, by default to the follower with the longest log. `EffectAfterCommit.changed`
@@ -143,6 +143,8 @@ package enum CentreInput: Sendable {
     case clockTrusted
     /// The search index is complete. It was not at the start (`CentreStart.hasIndex`).
     case indexed
+    /// Request to propose nothing new for two minutes. Only a leader follows it.
+    case drain
     case tick
 }
 
@@ -151,8 +153,6 @@ package enum GroupOutcome: Hashable, Sendable {
     /// The change is applied at this index, or another node leads.
     case done(LogIndex)
     case refused(Replica.Refusal)
-    /// The version of a node to be added does not support this level. Nothing was proposed.
-    case outdated(ReplicaID, needed: Level)
     /// Leadership changed during the request, or the target did not take over in time. Check before retrying.
     case indefinite
 }
@@ -341,8 +341,8 @@ package struct CentreApplied: Sendable {
     package var nextDue: Day?
     /// Last applied index that survives a loss of power. The log may be compacted up to here.
     package var durable: LogIndex = 0
-    /// Level in force after these entries.
-    package var level = Level.first
+    /// State of the store after these entries.
+    package var upgrade = UpgradeState.current
 
     package init(
         entries: [One], seats: [CentreSeat], counters: [SerialCounter], stamp: Stamp, nextDue: Day? = nil

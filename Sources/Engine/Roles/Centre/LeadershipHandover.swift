@@ -9,11 +9,17 @@ package enum LeadershipObstacle: Comparable, Sendable {
     case incompleteIndex
     /// The leader's clock sets the year of numbers and expires deadlines, so this voter must not lead at all.
     case wrongClock
+    /// The voter was migrated at another index than the store that counts. It cannot lead until it has a snapshot.
+    case behind
 
-    /// Returns the worst obstacle that a node reports of itself. Versions below level 5 report none.
+    /// Returns the worst obstacle that a node reports of itself.
     package init?(reportedIn state: PeerState) {
-        guard state.hasWrongClock || state.lacksIndex else { return nil }
-        self = state.hasWrongClock ? .wrongClock : .incompleteIndex
+        self.init(upgrade: state.upgrade, hasWrongClock: state.hasWrongClock, lacksIndex: state.lacksIndex)
+    }
+
+    init?(upgrade: UpgradeState, hasWrongClock: Bool, lacksIndex: Bool) {
+        guard upgrade == .behind || hasWrongClock || lacksIndex else { return nil }
+        self = upgrade == .behind ? .behind : hasWrongClock ? .wrongClock : .incompleteIndex
     }
 
     /// Returns true if the first voter is healthier than the second. Nil stands for a voter without an obstacle.
@@ -26,7 +32,7 @@ package enum LeadershipObstacle: Comparable, Sendable {
 /// Decides when a leader transfers leadership automatically.
 ///
 /// Leadership goes only to a strictly healthier voter, so it never cycles among voters whose states stay the same. A
-/// report can be stale, and an older version reports nothing, so a node also waits between two attempts.
+/// report can be stale, so a node also waits between two attempts.
 struct LeadershipHandover: Sendable {
     /// Time between two attempts of one node. During an attempt, the group accepts nothing.
     static let pauseMilliseconds: UInt64 = 60_000

@@ -64,8 +64,7 @@ struct LeadershipReads: Sendable {
 
     /// Handles the confirmation of leadership. Returns the hello that can be validated now, if the request was a hello.
     ///
-    /// - Parameter isOpen: true if this leader has applied every entry of earlier terms, and no level upgrade is under
-    ///   way.
+    /// - Parameter isOpen: true if this leader has applied every entry of earlier terms.
     mutating func confirm(
         _ context: UInt64, at index: LogIndex, applied: LogIndex, isOpen: Bool, _ turn: inout CentreTurn
     ) -> ComparedHello? {

@@ -93,11 +93,11 @@ struct OwnActBatcher: Sendable {
     ///
     /// - Returns: earlier operations that must be proposed first, because one entry cannot hold all of them.
     mutating func add(
-        _ ticket: Ticket, _ acts: [OwnAct], at level: Level, by clock: ClockWatch, _ turn: inout CentreTurn,
+        _ ticket: Ticket, _ acts: [OwnAct], by clock: ClockWatch, _ turn: inout CentreTurn,
         _ moment: Moment
     ) -> TurnActs? {
         let before = (drawn, stamp)
-        let (entries, refusal) = encode(acts, at: level, by: clock, moment)
+        let (entries, refusal) = encode(acts, by: clock, moment)
         let size = entries.reduce(0) { $0 + $1.count }
         if let refusal {
             // Nothing was proposed, so the drawn numbers are free again.
@@ -121,13 +121,12 @@ struct OwnActBatcher: Sendable {
 
     /// Encodes the operations of one caller. An entry that the voters cannot decode must not enter the log.
     private mutating func encode(
-        _ acts: [OwnAct], at level: Level, by clock: ClockWatch, _ moment: Moment
+        _ acts: [OwnAct], by clock: ClockWatch, _ moment: Moment
     ) -> (entries: [[UInt8]], refusal: OwnOutcome?) {
         var entries: [[UInt8]] = []
         do throws(WireError) {
             for act in acts {
                 let entry = entry(of: act, by: clock, moment)
-                guard entry.level <= level else { throw .laterLevel(entry.level.number) }
                 entries.append(try EntryCodec.encodeVerified(entry))
             }
         } catch {

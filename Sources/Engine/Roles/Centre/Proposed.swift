@@ -13,12 +13,10 @@ struct Proposed: Sendable {
         case copy(Session)
         /// Operations of the centre. The shares assign the outcomes to the tickets, in order.
         case own([Share])
-        /// The start entry of this leader.
+        /// The start entry of this leader, and the upgrade entry of a pending one.
         case start
         /// Proposal that contains only the time.
         case time
-        /// A raise of the group's level.
-        case level
         /// Confirmed numbers that a node received from the lost centre.
         case numberReport(Session)
     }

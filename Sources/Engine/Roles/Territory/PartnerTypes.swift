@@ -22,9 +22,8 @@ package enum PartnerInput: Sendable {
     case tick
     /// A connection is open, and the other side has a valid certificate of a territory's node.
     ///
-    /// `key` is the digest of that certificate's key. `level` is the lower of the level in force here and the level of
-    /// the other side's greeting.
-    case up(Session, key: Digest?, isDialled: Bool, level: Level)
+    /// `key` is the digest of that certificate's key.
+    case up(Session, key: Digest?, isDialled: Bool)
     case down(Session)
     /// The dial of `call` has opened no session, for this reason.
     case callFailed(String)

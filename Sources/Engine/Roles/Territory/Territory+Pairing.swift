@@ -79,7 +79,7 @@ extension Territory {
         let phase = pair.pairing.phase
         guard !pair.journalled.contains(phase), phase != .catchingUp || pair.link?.sent != nil else { return }
         guard unavailability == nil, hasIndex, clock.fault == nil else { return }
-        // Without a seat of a partner, the level can be below 5, and the territory has one node.
+        // Without a seat of a partner, the territory has one node.
         guard
             let log = state.formers.last(where: {
                 $0.author == pair.pairing.partner ?? $0.author && $0.kind == .partner

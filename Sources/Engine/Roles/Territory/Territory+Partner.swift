@@ -42,11 +42,10 @@ extension Territory {
         defer { partnership = pair }
         switch input {
         case .tick: tick(&pair, &work)
-        case .up(let session, let key, let isDialled, let level):
+        case .up(let session, let key, let isDialled):
             if isDialled { pair.callAt = work.steady + PartnerLimits.aliveMilliseconds }
             greet(
-                PartnerConnection(session: session, key: key, isDialled: isDialled, openedAt: work.steady), level,
-                &pair,
+                PartnerConnection(session: session, key: key, isDialled: isDialled, openedAt: work.steady), &pair,
                 &work)
         case .down(let session): pair.forget(session, because: "the connection to the partner has closed")
         case .callFailed(let reason):
@@ -89,17 +88,7 @@ extension Territory {
 
     // MARK: Sessions
 
-    private func greet(
-        _ connection: PartnerConnection, _ level: Level, _ pair: inout Partnership, _ work: inout TurnContext
-    ) {
-        guard level >= .fifth else {
-            // An older version cannot read a refusal.
-            let reason = """
-                partners need level 5, and one of the nodes works at level \(level.number): upgrade both, and raise \
-                the level at the centre
-                """
-            return pair.close(connection.session, because: reason, isFault: true, &work)
-        }
+    private func greet(_ connection: PartnerConnection, _ pair: inout Partnership, _ work: inout TurnContext) {
         if pair.greetings.count >= PartnerLimits.greetings {
             pair.close(pair.greetings[0].session, because: "the other node has sent no hello", &work)
         }

@@ -191,7 +191,7 @@ package enum ShardChange: Sendable {
     /// Replaces the stored checkpoint of the centre.
     case checkpoint([UInt8])
     /// The centre has lost its own entries after this one. The territory discards everything that it derived from them.
-    /// From level 4 on, it quarantines the documents among them, so that they return to the centre.
+    /// It quarantines the documents among them, so that they return to the centre.
     case givenUp(after: LogAddress)
     /// An entry of a former log, received back from the centre, or of the copy of another node's log.
     case former(AppendedEntry, seat: UInt32)

@@ -3,7 +3,6 @@ import Crypto
 /// Ed25519 (RFC 8032). A signature has 64 bytes.
 struct Ed25519Key: VerifyingKey {
     static let name = "Ed25519"
-    static let level: UInt32 = 1
 
     /// Fixed bytes in front of the 32 bytes of a key (RFC 8410).
     private static let prefix: [UInt8] = [0x30, 0x2A, 0x30, 0x05, 0x06, 0x03, 0x2B, 0x65, 0x70, 0x03, 0x21, 0x00]

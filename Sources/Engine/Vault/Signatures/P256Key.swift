@@ -3,7 +3,6 @@ import Crypto
 /// ECDSA on P-256 with SHA-256. A signature is in DER, or r ‖ s of 64 bytes.
 struct P256Key: VerifyingKey {
     static let name = "P-256"
-    static let level: UInt32 = 1
 
     private let key: P256.Signing.PublicKey
 

@@ -4,7 +4,6 @@ import CryptoExtras
 /// RSA with SHA-256. A signature has the padding of PKCS #1 v1.5, or PSS with a salt of 32 bytes.
 struct RSAKey: VerifyingKey {
     static let name = "RSA of 2048 to 4096 bits"
-    static let level: UInt32 = 3
 
     /// The time of a verification grows with the square of the length, and the sender chooses the length.
     static let bits = 2048...4096

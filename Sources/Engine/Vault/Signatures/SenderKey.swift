@@ -32,8 +32,8 @@ package struct SenderKey: Hashable, Sendable {
 
     package var subjectPublicKeyInfo: [UInt8] { key.subjectPublicKeyInfo }
 
-    /// Level (`Wire.Level`) from which on the programs of the centre know this kind of key.
-    package var level: UInt32 { type(of: key).level }
+    /// True for the kinds of key that nodes make.
+    package var isOfNodeKind: Bool { key is P256Key || key is Ed25519Key }
 
     /// Returns true if the signature was made with this key over exactly these bytes.
     package func verifies(_ signature: [UInt8], over bytes: [UInt8]) -> Bool {

@@ -5,9 +5,6 @@
 package protocol VerifyingKey: Sendable {
     /// Name in messages, such as `P-256`.
     static var name: String { get }
-    /// Level (`Wire.Level`) at which the centre must work before a sender can register such a key. The programs of
-    /// earlier levels cannot verify its signatures.
-    static var level: UInt32 { get }
     /// SubjectPublicKeyInfo in DER. Equal keys have equal bytes.
     var subjectPublicKeyInfo: [UInt8] { get }
 
