@@ -80,8 +80,7 @@ final class CentreHost {
     /// Identity of the mark file beside the Raft log. A copy of the directory has another one.
     private var placeFile: InodeMark?
     private var backup: DiskImage?
-    /// The highest level that its program supports.
-    var newest: Level
+    var lacksPatch: Bool
     /// True once the directory was restored from a copy. The node then refuses to start.
     var isRestored = false
     /// Copies of this node's store on their way to followers. The log is not cut meanwhile.
@@ -116,9 +115,9 @@ final class CentreHost {
     static let indexFile = "index.sqlite"
 
     /// - Parameter member: node whose keys a new member of the group gets; nil for a founder.
-    init(_ id: ReplicaID, founding: StoredState, mix: SystemMix, newest: Level, keysOf member: NodeKeys?) throws {
+    init(_ id: ReplicaID, founding: StoredState, mix: SystemMix, lacksPatch: Bool, keysOf member: NodeKeys?) throws {
         self.id = id
-        self.newest = newest
+        self.lacksPatch = lacksPatch
         self.founding = founding
         self.mix = mix
         let voters = founding.base.membership.voters.count
@@ -178,7 +177,6 @@ final class CentreHost {
         var start = try store.load(
             log, replica: id, limits: limits, opening: .started(nonceSalt: salt, software: "simulated"),
             logStep: mix.logBytes)
-        start.newest = newest
         start.log.stepsForAbsent = 8
         role = try Centre(start)
         (self.store, self.log, self.keys) = (store, log, keys)

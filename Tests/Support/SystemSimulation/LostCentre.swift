@@ -74,7 +74,6 @@ final class LostCentre {
         let survivors = try chooseSurvivors(among: hosts)
         hosts.removeAll { world.isPaired($0.place) }
         for host in hosts + survivors { try notePapers(of: host) }
-        try own(.levelRaised(LevelRaise(level: Level.newest.number, software: "simulated")))
         while try apply(.own([])).nextDue == Day(0) {}
         try own(
             .recovered(
@@ -244,7 +243,7 @@ final class LostCentre {
     private func move(in heir: TerritoryStore, openedBy keys: NodeKeys) throws {
         let sealer = Sealer(author: heir.seat.author, salt: UInt64(heir.seat.author.number), leaves: Leaves(after: 0))
         let moving = QuarantineMover(
-            store: heir, blind: SimulatedKeys.blind, catalogue: { Papers.catalogue }, level: { .newest }
+            store: heir, blind: SimulatedKeys.blind, catalogue: { Papers.catalogue }
         ) { entry, at, salt in
             guard case .document(let document) = entry.body else { return [] }
             return keys.plains(of: document, at: at, salt: salt)

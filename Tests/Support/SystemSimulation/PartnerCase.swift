@@ -31,7 +31,6 @@ package enum PartnerCase: String, CaseIterable, Sendable {
     case fullDisk = "full disks of a partner"
     case slowDisk = "slow disks of a partner"
     case wrongClock = "wrong clocks of a partner"
-    case olderProgram = "connections to an older program"
     case refusedAlone = "documents refused without a second copy"
     case survivorReports = "reports of both logs to a recovered centre"
 }

@@ -53,7 +53,7 @@ extension SystemWorld {
             say("the centre is upgraded to a release without the bug")
             for node in centres { try crash(node, restartAfter: chance.next(in: 1_000...2_000_000)) }
         } else if let failure = role.fatalFailure {
-            guard isBugLocal || role.level < .sixth || role.replica.membership.isSoleVoter(host.id) else {
+            guard isBugLocal || role.replica.membership.isSoleVoter(host.id) else {
                 throw Violation("one bad card", "centre-\(host.id) stops at entry \(failure.batch)")
             }
             say("centre-\(host.id) cannot apply entry \(failure.batch), and stops")

@@ -74,7 +74,6 @@ extension SystemWorld {
     }
 
     private func open(_ host: TerritoryHost, to centre: CentreHost, through follower: CentreHost?) {
-        if let level = centre.role?.level { host.levelInForce.raise(to: level) }
         if let follower { say("\(host.label) reaches centre-\(centre.id) through centre-\(follower.id)") }
         if follower != nil, isPaired(host.place) { relayedPartners += 1 }
         let line = Line(Session(nextSession), host, centre, through: follower)

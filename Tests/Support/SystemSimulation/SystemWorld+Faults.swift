@@ -135,7 +135,8 @@ extension SystemWorld {
         case .addLearner:
             guard centres.count < 10, let highest = centres.map(\.id).max() else { return }
             let host = try CentreHost(
-                ReplicaID(highest.number + 1), founding: .joining, mix: mix, newest: firstProgram(), keysOf: leader.keys
+                ReplicaID(highest.number + 1), founding: .joining, mix: mix, lacksPatch: drawLacksPatch(),
+                keysOf: leader.keys
             )
             centres.append(host)
             try start(host)
@@ -275,7 +276,6 @@ extension SystemWorld {
                 continue
             }
             guard host.role?.applied == role.applied else { return "centre-\(host.id) has not applied the log" }
-            guard host.role?.level == host.newest else { return "centre-\(host.id) works at an old level" }
         }
         let closed = try closed()
         let openSites = sites.count { closed[Papers.territories[$0.place]] == nil }

@@ -29,10 +29,8 @@ extension SystemWorld {
 
     // MARK: The leader's side
 
-    /// Notes that a follower needs a copy, as `GroupLevel.copyNeeded` does. An older program could not open the
-    /// copy.
+    /// Notes that a follower needs a copy.
     func copyIsNeeded(by peer: ReplicaID, from host: CentreHost) {
-        if let known = host.role?.supportedLevels[peer], known < .newest { return }
         if peer == pausedFollower { pause(peer) }
         host.offers.needed(by: peer)
     }
@@ -120,7 +118,7 @@ extension SystemWorld {
 
     /// Repeats the offer of a copy after two nodes have connected again.
     func offerAgain(_ host: CentreHost, to peer: CentreHost) {
-        if peer.newest >= .newest, !host.offers.serves(peer.id) { give(.snapshotFailed(to: peer.id), to: host) }
+        if !host.offers.serves(peer.id) { give(.snapshotFailed(to: peer.id), to: host) }
         carryOut(host.offers.offerAgain(to: peer.id, now: instant), host)
     }
 

@@ -55,7 +55,6 @@ extension SystemWorld {
             host.skew = drawClockError(&dice)
             for one in territories { one.mayDoubtClock = true }
         default:
-            host.hasOlderProgram = true
             try crash(host, restartAfter: 100_000, losesPower: false)
             agenda.add(.partner(.programReplaced(host)), after: time)
         }

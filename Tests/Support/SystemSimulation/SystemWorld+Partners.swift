@@ -78,7 +78,6 @@ extension SystemWorld {
         case .arrives(let line, let end, let input):
             if line.isRunning(end) { give(.partner(input), to: line.ends[end].host) }
         case .programReplaced(let host):
-            host.hasOlderProgram = false
             try crash(host, restartAfter: 100_000, losesPower: false)
         }
     }
@@ -112,11 +111,8 @@ extension SystemWorld {
         let line = PartnerLine(Session(nextSession), hosts, showsEnd: chance.next(below: 2) == 0)
         nextSession += 1
         partnerConnections[line.session] = line
-        let isOlder = hosts.contains(where: \.hasOlderProgram)
-        if isOlder { count(.olderProgram) }
         for one in hosts {
-            let up = PartnerInput.up(
-                line.session, key: nil, isDialled: one === host, level: isOlder ? .fourth : .newest)
+            let up = PartnerInput.up(line.session, key: nil, isDialled: one === host)
             give(.partner(up), to: one)
         }
     }

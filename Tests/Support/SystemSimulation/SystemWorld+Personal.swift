@@ -32,7 +32,7 @@ extension SystemWorld {
     func judgePersons() throws {
         guard !isHealing else { return }
         agenda.add(.judgePersons, after: personalDice.next(in: 200_000...1_500_000))
-        guard !isQuiet, let leader, let store = leader.store, leader.role?.level ?? .first >= .oldest else { return }
+        guard !isQuiet, let leader, let store = leader.store else { return }
         isolateSometimes(leader)
         let register = store.lawInForce.current.personal
         let blocked = register.list.filter { $0.state == .blocked }

@@ -14,12 +14,9 @@ extension SystemWorld {
         var changes: [Change]
     }
 
-    /// True once the centre compares the documents of partners by their content.
-    var comparesPartners: Bool { centres.contains { $0.role?.level ?? .oldest > .fifth } }
-
     /// Sometimes submits two cards with one id at the same moment. Even connected partners can then accept both.
     func reuseID(at host: TerritoryHost) {
-        guard has(.reusedIDs), comparesPartners, let other = partners(of: host).first, chance.next(below: 4) == 0
+        guard has(.reusedIDs), let other = partners(of: host).first, chance.next(below: 4) == 0
         else { return }
         let pair = chance.pick(Papers.withReusedIDs[host.place])
         for node in [host, other] where node.isUp {
@@ -33,7 +30,7 @@ extension SystemWorld {
 
     /// Sends the correction that was just drafted to the partner as well, at once or after further changes.
     func scheduleRetry(of draft: Draft, _ changes: [Change], from host: TerritoryHost) {
-        guard has(.retriedCorrections), comparesPartners, isPaired(host.place), !oracle.isReused(draft.record),
+        guard has(.retriedCorrections), isPaired(host.place), !oracle.isReused(draft.record),
             case .set? = changes.first
         else { return }
         let retry = Retry(site: host.site.other, record: draft.record, number: acts, changes: changes)

@@ -111,11 +111,6 @@ extension SystemWorld {
     /// Submits a request for a new seat, as `SeatAssignment.reseat` does. Every voter has the key tree of the new
     /// author.
     func reseat(_ session: Session, _ peer: CentrePeer, _ reseat: Reseat, at host: CentreHost) {
-        // Partners need level 5. In the moments before a new cluster reaches it, a new seat would end both.
-        if isMixed, hasPartners, host.role?.level ?? .oldest < .fifth {
-            say("the request of author \(reseat.author) for a seat waits for level 5")
-            return give(.reseatRefused(session, Refusal(code: .overloaded, reason: "the level is rising")), to: host)
-        }
         nextSeating += 1
         questions[nextSeating] = SeatQuestion(
             host: host, run: host.run, session: session, peer: peer, former: AuthorNumber(reseat.author))

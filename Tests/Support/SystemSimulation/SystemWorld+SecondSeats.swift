@@ -20,7 +20,7 @@ extension SystemWorld {
             try backUp(host)
             return try clone(host, isMachine: false)
         }
-        guard let leader, leader.role?.level ?? .oldest >= .fifth else { return }
+        guard let leader else { return }
         nextSeating += 1
         let hash = Array("token \(host.name) \(nextSeating)".utf8)
         let words = Decision.Act(

@@ -63,7 +63,6 @@ extension SystemWorld {
             return
         }
         let held = archive.order.count
-        try checkLevel(applied, at: host)
         try alike.applied(applied, by: host, &archive, written)
         for line in archive.order[held...] {
             say("the centre holds \(Self.sentence(line.appended))")

@@ -273,7 +273,7 @@ package final class SystemWorld {
         let voters = (1...mix.voters).map { ReplicaID(UInt64($0)) }
         for id in voters {
             let host = try CentreHost(
-                id, founding: .founding(voters: voters), mix: mix, newest: firstProgram(), keysOf: nil)
+                id, founding: .founding(voters: voters), mix: mix, lacksPatch: drawLacksPatch(), keysOf: nil)
             host.skew = Int64(chance.next(in: -mix.skew...mix.skew))
             centres.append(host)
             agenda.add(.startCentre(host), after: 0)

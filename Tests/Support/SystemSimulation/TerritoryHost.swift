@@ -29,8 +29,6 @@ final class TerritoryHost {
     /// The law as the centre's decisions have changed it.
     private(set) var law = PersonalActs.law()
     private var moving: QuarantineMover?
-    /// Level of the centre's group, as the greetings of its nodes told it.
-    let levelInForce = LevelInForce(.oldest)
     var role: Territory?
     var run = 0
     private(set) var sealer: Sealer
@@ -101,8 +99,6 @@ final class TerritoryHost {
     var storesAsNode = false
     private(set) var storing: (turns: TerritoryStoring, opener: BlockOpener)?
     var losesDiskAt: LossPoint?
-    /// True if the program greets its partner with a level below 5.
-    var hasOlderProgram = false
     /// Number of destructions at the partner when this node last looked.
     var lateDestructions = 0
     /// True once the node has set aside entries of another node's log. It refuses documents while it moves them.
@@ -198,8 +194,7 @@ final class TerritoryHost {
         }
         isInPlace = try renewPlace(store)
         moving = QuarantineMover(
-            store: store, blind: SimulatedKeys.blind, catalogue: { Papers.catalogue },
-            level: { [levelInForce] in levelInForce.current }
+            store: store, blind: SimulatedKeys.blind, catalogue: { Papers.catalogue }
         ) { entry, at, salt in
             guard case .document(let document) = entry.body else { return [] }
             return keys.plains(of: document, at: at, salt: salt)

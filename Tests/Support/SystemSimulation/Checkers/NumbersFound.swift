@@ -19,8 +19,7 @@ extension SystemWorld {
         }
         let number = ProvisionalNumber(
             territory: author.territory, kind: document.kind, number: promise.number, seat: author.seat)
-        // A document that was moved below level 4 does not name its former numbers.
-        guard given.isUnique(number), entry.origin == nil || !entry.formerPlaces.isEmpty else { return }
+        guard given.isUnique(number) else { return }
         let atCentre = try store.records.find(number.text)?.documents.map { SimulatedKeys.identity($0.entry) } ?? []
         guard atCentre.contains(identity) else {
             throw Violation("numbers", "\(number.text) does not lead to its document at the centre")

@@ -117,7 +117,7 @@ final class CentreMachine: Machine {
         let held = BackupRun.Held(
             file: file, index: index, position: applied.number, log: process.role.replica.snapshotHead(at: applied))
         defer { held.close() }
-        _ = try BackupRun(process.files, request).make(held, level: .newest)
+        _ = try BackupRun(process.files, request).make(held)
     }
 
     // MARK: Turns

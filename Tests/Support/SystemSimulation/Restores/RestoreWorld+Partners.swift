@@ -53,7 +53,7 @@ extension RestoreWorld {
             for (one, peer) in [(machine, other), (other, machine)] {
                 let key = try peer.running.own.identity.certificate.keyDigest
                 one.partnerSession = session
-                one.inbox.append(.partner(.up(session, key: key, isDialled: one === machine, level: .newest)))
+                one.inbox.append(.partner(.up(session, key: key, isDialled: one === machine)))
             }
         case .send(let session, let message):
             guard machine.partnerSession == session else { return }

@@ -61,7 +61,6 @@ extension RestoreWorld {
         var configuration = NodeConfiguration(
             name: name, role: .territory, place: territory, cluster: there.files.configuration.cluster,
             author: author.number, seat: seat, listen: nil, http: nil, centre: [])
-        configuration.centreLevel = Level.newest.number
         if isRebuild { configuration.formers = try there.parts.store.seating.formers(of: territory, before: author) }
         let machine = TerritoryMachine(name, of: territory, in: folder)
         let key = try write(NodeDirectory(machine.path), configuration, seed)

@@ -210,7 +210,7 @@ final class RestoreWorld {
         try centre.start()
         for _ in 0..<100 {
             let process = try centre.running
-            if process.role.openTerm != nil, process.parts.store.levelInForce.current == .newest { return }
+            if process.role.openTerm != nil { return }
             now += Self.tick
             centre.inbox.append(.tick)
             try runCentreTurn()

@@ -68,7 +68,7 @@ final class TerritoryMachine: Machine {
                 authorities: try NodeCertificates.firstAuthorityKeys(of: own.identity)))
         let salt = SystemRandom.number()
         let parts = try TerritoryParts(
-            files, law: law, level: LevelInForce(.newest), salt: salt, partner: partnerSettings, .silent)
+            files, law: law, salt: salt, partner: partnerSettings, .silent)
         try parts.indexing.complete()
         process = Process(
             files: files, own: own,
@@ -96,7 +96,7 @@ final class TerritoryMachine: Machine {
         let (file, last) = try process.parts.store.hold()
         let held = BackupRun.Held(file: file, index: index, position: last, log: nil)
         defer { held.close() }
-        _ = try BackupRun(process.files, request).make(held, level: .newest)
+        _ = try BackupRun(process.files, request).make(held)
     }
 
     // MARK: Turns

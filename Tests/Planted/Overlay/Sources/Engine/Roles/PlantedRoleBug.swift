@@ -50,8 +50,8 @@ package enum PlantedRoleBug: String, CaseIterable, Sendable {
     case seatGivenAgain
     /// Acts whose entries another leader has overwritten stay in progress, and their callers get no answer.
     case lostActsKept
-    /// The level of the centre's group rises although the program of one member does not support it.
-    case levelNotAwaited
+    /// After an upgrade, a member campaigns although an absent voter can have a later store.
+    case absentVoterNotAwaited
     /// A node whose clock is days ahead assigns numbers and leads.
     case wrongClockBelieved
     /// Numbers keep the wrong year after a clock that was ahead is set right.

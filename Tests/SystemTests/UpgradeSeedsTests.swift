@@ -1,0 +1,23 @@
+import Simulation
+import SystemSimulation
+import Testing
+
+struct UpgradeSeedsTests {
+    @Test func votersThatStopAtDifferentIndexesContinueFromTheFormerLeadersStore() {
+        var repaired = 0
+        for seed in UInt64(1)...300 {
+            let world = UpgradeWorld(seed: seed)
+            #expect(world.run(drains: false) == nil, "seed \(seed)")
+            if world.behindCount > 0 { repaired += 1 }
+        }
+        #expect(repaired > 150)
+    }
+
+    @Test func afterADrainUnderLoadNoVoterNeedsASnapshot() {
+        for seed in UInt64(1)...100 {
+            let world = UpgradeWorld(seed: seed)
+            #expect(world.run(drains: true) == nil, "seed \(seed)")
+            #expect(world.indexCount == 1 && world.behindCount == 0, "seed \(seed)")
+        }
+    }
+}
