@@ -10,10 +10,11 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 PARTS = """
 define_parts() {
-    part drills/first first 'source ./first; echo first >>../ran'
-    part drills/second second 'source ./second; echo second >>../ran'
+    part drills/first 'source ./first; echo first >>../ran'
+    part drills/second 'source ./second; echo second >>../ran'
 }
 """
+COMMIT = "git add . && git -c user.name=test -c user.email=test@localhost commit -qm test"
 
 
 class Checkout(unittest.TestCase):
@@ -24,7 +25,7 @@ class Checkout(unittest.TestCase):
         for name in "ops/gate", "ops/lib.sh", "ops/cache.sh", "Package.swift", ".gitignore":
             shutil.copy(ROOT / name, self.root / name)
         (self.root / "ops/gate-parts.sh").write_text((ROOT / "ops/gate-parts.sh").read_text() + PARTS)
-        self.shell("mkdir Sources; echo 1 >Sources/a; touch first second; git init -q; git add .")
+        self.shell("mkdir Sources; echo 1 >Sources/a; touch first second; git init -q; " + COMMIT)
 
     def shell(self, script, status=0):
         done = subprocess.run(
@@ -39,19 +40,45 @@ class Gate(Checkout):
         self.shell(": >../ran; " + script, status)
         return (self.folder / "ran").read_text().split()
 
-    def test_only_missing_parts_and_those_with_changed_inputs_run(self):
+    def commit(self):
+        return self.shell("git rev-parse --short HEAD").strip()
+
+    def test_a_passed_part_runs_again_only_on_request(self):
         self.assertEqual(self.ran("echo false >first; ops/gate", 1), ["second"])
         self.assertRegex(self.shell("ops/gate --status", 1), "FAILED   drills/first.*\npassed   drills/second")
         self.assertEqual(self.ran("echo true >first; ops/gate"), ["first"])
-        self.assertEqual(self.ran("echo text >Sources/DESIGN.md; ops/gate"), [])
-        self.assertEqual(self.ran("touch Sources/new; ops/gate drills"), ["first", "second"])
+        self.assertIn("an earlier attempt failed", self.shell("ops/gate --status drills/first"))
+        self.assertEqual(self.ran(f"echo 2 >Sources/a; {COMMIT}; ops/gate"), [])
+        self.assertEqual(self.ran("ops/gate --repeat drills/second"), ["second"])
+        self.assertEqual(self.ran("ops/gate --repeat"), ["first", "second"])
 
-    def test_a_shortened_interrupted_or_disturbed_run_does_not_count(self):
-        self.assertIn("only with: MINUTES=1", self.shell("MINUTES=1 ops/gate"))
-        self.shell("echo 'kill $$' >first; ops/gate", 143)
-        self.shell("echo 'echo 2 >Sources/a' >second; ops/gate drills/second", 75)
-        self.assertIn("0 passed, 2 missing", self.shell("echo 1 >Sources/a; ops/gate --status", 1))
-        self.assertEqual(self.ran("ops/gate drills drils", 64), [])
+    def test_a_result_names_its_commit_and_all_that_differed_from_it(self):
+        first = self.commit()
+        self.shell(f"ops/gate; echo 2 >Sources/a; {COMMIT}")
+        second = self.commit()
+        self.shell("touch Sources/new; MINUTES=1 ops/gate --repeat drills/second; rm Sources/new")
+        self.assertEqual(self.shell("ops/gate --status").splitlines()[:2], [
+            f"passed   drills/first on {first}",
+            f"passed   drills/second on {second} with uncommitted changes, MINUTES=1"])
+        changing = f"echo 'echo 3 >Sources/a' >first; {COMMIT}; ops/gate --repeat drills/first"
+        self.assertIn("changed during the run", self.shell(changing))
+
+    def test_an_interrupted_repetition_leaves_its_parts_missing(self):
+        self.shell("ops/gate; echo 'kill $$' >first; ops/gate --repeat", 143)
+        self.assertIn("0 passed, 2 missing", self.shell("ops/gate --status", 1))
+
+    def test_passed_batches_are_kept_only_on_their_commit(self):
+        self.shell(f"""echo 'echo batch >>"$record.tests"; false' >first; {COMMIT}; ops/gate || ops/gate""", 1)
+        batches = self.root / ".build-gate/drills-first.tests"
+        self.assertEqual(batches.read_text().split(), ["batch", "batch"])
+        self.shell(f"echo 2 >Sources/a; {COMMIT}; ops/gate", 1)
+        self.assertEqual(batches.read_text().split(), ["batch"])
+
+    def test_wrong_arguments_run_and_forget_nothing(self):
+        self.shell("ops/gate")
+        for arguments in "--repeat drills drils", "--status --repeat", "--again":
+            self.assertEqual(self.ran("ops/gate " + arguments, 64), [])
+        self.shell("ops/gate --status")
 
 
 class Cache(Checkout):
