@@ -46,7 +46,6 @@ class Load:
 
     def start(self) -> None:
         self.centre = Node(self.cluster, "centre-1", "init", "--role", "centre", "--listen", self.centre_address)
-        wait_until("the newest level", self.centre.has_newest_level)
         voters = ["centre-2", "centre-3"]
         for name in voters:
             self.join(name, ["--role", "centre"], "--listen", f"127.0.0.1:{free_port()}")

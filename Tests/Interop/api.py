@@ -13,9 +13,10 @@ import time
 from nodes import ACT, NATIONAL, TODAY, Cluster, proof, wait_until
 
 esep, schemathesis, folder, minutes = sys.argv[1:]
-# These would end the session or the node in the middle of the run. They are called once, at the end.
-LAST = ["/v1/password", "/v1/sign-out", "/v1/stop"]
-EXCLUDED = ["resetOwnPassword", "signOut", "stopNode"]
+# These would end the session, block all writes or end the node in the middle of the run. They are called at the end.
+ENDING_SESSION = ["/v1/password", "/v1/sign-out"]
+LAST = [*ENDING_SESSION, "/v1/centre/drain", "/v1/stop"]
+EXCLUDED = ["resetOwnPassword", "signOut", "drainCentre", "stopNode"]
 
 CONFIGURATION = """
 color = false
@@ -109,7 +110,7 @@ def main():
             session = centre.sign_in(officers[role])
             good.append(try_api(centre, role, session, seconds))
         for path in LAST:
-            request = None
+            request = {} if path == "/v1/centre/drain" else None
             if path == "/v1/password":
                 # The sign-in has used the present code.
                 time.sleep(31)
@@ -119,7 +120,7 @@ def main():
             good.append(status < 300)
             if path == "/v1/password" and status == 200:
                 officers["operator"]["password"] = answer["password"]
-            if path != LAST[-1]:
+            if path in ENDING_SESSION:
                 session = centre.sign_in(officers["operator"])
         return 0 if all(good) else 1
     finally:

@@ -258,7 +258,6 @@ def check_many_pages(engine):
 
 def check_centre():
     centre = cluster.start_centre()
-    wait_until("the centre works at its newest level", centre.has_newest_level)
     for seed, (code, count) in enumerate([("KZ-10", 600), ("KZ-75", 9_000)], 1):
         territory = cluster.start_territory(centre, code, code.lower())
         territory.register(cluster.generate(code, count, seed))

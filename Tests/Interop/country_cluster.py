@@ -111,7 +111,6 @@ class Country:
         self.folder, self.cluster = folder, Cluster(program, str(folder))
         cleanup.callback(self.discard)
         self.centre = self.cluster.start_centre()
-        wait_until("the centre has the newest level", self.centre.has_newest_level)
         self.territories = {
             code: self.cluster.start_territory(self.centre, code, code.lower()) for code in TERRITORIES[:territories]}
         self.seeds, self.unknown = itertools.count(1), unknown_iins()

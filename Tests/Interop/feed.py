@@ -55,7 +55,6 @@ def expect(claim, holds, *details):
 cluster = Cluster(esep, folder)
 try:
     centre = cluster.start_centre()
-    wait_until("the centre works at its newest level", centre.has_newest_level)
     territory = cluster.start_territory(centre, "KZ-75", "kz-75-1")
     for number, first in enumerate(range(0, count, PART)):
         territory.register(cluster.generate("KZ-75", min(PART, count - first), seed=number + 1))

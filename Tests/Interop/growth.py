@@ -414,8 +414,6 @@ def administration(b: Bench) -> None:
     b.measure(b.centre, "changeConfig", bool, {"answers_looks_without_basis": b.round % 2 == 1} | ACT)
     b.measure(b.centre, "issueToken", "token", {"role": "territory", "territory": "KZ-62", "ttl_seconds": 60})
     b.measure(b.centre, "issueCertificate", "certificate", {"names": ["localhost"]})
-    level = b.send(b.centre, "showNode")["level"]
-    b.measure(b.centre, "raiseLevel (dry run)", "level", {"level": level, "dry_run": True})
     closing = {"verb": "retire", "territory": "KZ-10", "successor": "KZ-75", "dry_run": True}
     b.measure(b.centre, "changeBody (dry run)", "closes", closing | ACT)
 
@@ -508,6 +506,8 @@ def restarts(b: Bench) -> None:
     def ends(node: Node) -> Check:
         return lambda _: poll(lambda: os.waitid(os.P_PID, node.process.pid, os.WEXITED | os.WNOWAIT | os.WNOHANG))
 
+    # The restart ends the drain.
+    b.measure(b.centre, "drainCentre", "done", {})
     for node in b.both:
         b.measure(node, "stopNode", ends(node))
         node.process.wait()
@@ -561,7 +561,6 @@ def main() -> int:
     cluster = Cluster(options.program, options.folder)
     try:
         centre = cluster.start_centre()
-        wait_until("the centre has the newest level", centre.has_newest_level)
         b = Bench(cluster, centre, *(cluster.start_territory(centre, f"KZ-{n}", f"kz-{n}-1") for n in (75, 10)))
         enact_storage_term(b)
         b.load(options.count)

@@ -115,11 +115,6 @@ class Node:
         self.process.terminate()
         self.process.wait(60)
 
-    def has_newest_level(self):
-        """A new level derives the facts again, which would change figures and pages meanwhile."""
-        node = json.loads(self.cluster.run("node", "status", "--json", "--data", self.directory))
-        return node["level"] == node["highest_level"]
-
     def backlog(self):
         """Returns how many entries of this territory the centre lacks."""
         status = json.loads(self.cluster.run("cluster", "status", "--json", "--data", self.directory))

@@ -30,7 +30,6 @@ class Office:
     def __init__(self, cluster: Cluster) -> None:
         self.cluster = cluster
         self.centre: Node = cluster.start_centre()
-        wait_until("the newest level", self.centre.has_newest_level)
         self.nodes: list[Node] = [cluster.start_territory(self.centre, code, code) for code in CODES]
         self.card: dict[str, Any] = json.loads(cluster.generate(CODES[0], 1, seed=1, kind="CR-1"))
         self.serial = 0

@@ -158,7 +158,6 @@ def ask_nodes(esep: str, folder: str, originals: list[Record], copies: list[Reco
     cluster = Cluster(esep, folder)
     try:
         centre = cluster.start_centre()
-        wait_until("the centre has the newest level", centre.has_newest_level)
         for code, cards in (("KZ-39", copies), ("KZ-75", originals)):
             territory = cluster.start_territory(centre, code, code.lower())
             outcome = territory.register("".join(card(one, at, own.get(one.id)) for at, one in enumerate(cards, 1)))

@@ -22,13 +22,13 @@ tests:
               summary: KZ-75 has had no connection to any leader of the centre for a week.
               manual: Bundles
 
-  - name: a territory that keeps an old program is reported a week after the level rose
+  - name: a territory that keeps an old program is reported a week after the centre's upgrade
     interval: 10m
     input_series:
-      - {series: 'esep_level{instance="a"}', values: 3x143 4x1500}
-      - {series: 'esep_territory_highest_level{instance="a", territory="KZ-75"}', values: 3x719 stale}
-      - {series: 'esep_territory_highest_level{instance="b", territory="KZ-75"}', values: _x719 3x900}
-      - {series: 'esep_territory_highest_level{instance="a", territory="KZ-10"}', values: 3x400 4x1200}
+      - {series: 'esep_level{instance="a"}', values: 7x143 8x1500}
+      - {series: 'esep_territory_highest_level{instance="a", territory="KZ-75"}', values: 7x719 stale}
+      - {series: 'esep_territory_highest_level{instance="b", territory="KZ-75"}', values: _x719 7x900}
+      - {series: 'esep_territory_highest_level{instance="a", territory="KZ-10"}', values: 7x400 8x1200}
     alert_rule_test:
       - {alertname: EsepTerritoryOldProgram, eval_time: 7d, exp_alerts: []}
       - alertname: EsepTerritoryOldProgram
@@ -36,7 +36,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, territory: KZ-75}
             exp_annotations:
-              summary: KZ-75 runs an old program, which knows the levels up to 3 only.
+              summary: KZ-75 runs release 7, which is older than that of the centre.
               manual: Upgrades
 
   - name: a territory without a new backup is reported, also if it never made one

@@ -118,7 +118,7 @@ groups:
         for: 7d
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.territory }} runs an old program, which knows the levels up to {{ $value }} only."
+          summary: "{{ $labels.territory }} runs release {{ $value }}, which is older than that of the centre."
           manual: Upgrades
 
       - alert: EsepTerritoryDiskFillsUp

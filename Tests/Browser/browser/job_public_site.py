@@ -54,7 +54,6 @@ def write_site(cluster: Cluster, site: str) -> list[int]:
     try:
         centre = cluster.start_centre()
         at_centre = ["--data", centre.directory]
-        wait_until("the centre works at its newest level", centre.has_newest_level)
         # Cards of an earlier register count on their own days, not on that of their registration.
         sender = f"{REGION}-KUI"
         cluster.run("sender", "register", sender, "--before", "2026-01-01", *act, *at_centre)

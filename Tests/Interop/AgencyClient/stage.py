@@ -46,7 +46,6 @@ class Stage:
         self.cluster = cluster
         self.centre = cluster.start_centre()
         self.territory = cluster.start_territory(self.centre, "KZ-75", "kz-75-1")
-        wait_until("the nodes work at the newest level", self.territory.has_newest_level)
         act = ["--act", ACT["act"], "--basis", ACT["basis"], "--data", self.centre.directory]
         cluster.run("sender", "register", SENDER, *act)
         cluster.add_officer(self.centre, "police-75", "registrar", "KZ-75")

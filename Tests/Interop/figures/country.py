@@ -19,7 +19,6 @@ class Country:
 
     def start(self):
         self.centre = self.cluster.start_centre()
-        wait_until("the newest level", self.centre.has_newest_level)
         self.offices = {code: self.cluster.start_territory(self.centre, code, code) for code in ("KZ-39", "KZ-75")}
         lines = self.cluster.generate("KZ-75", 1200, seed=7, days=700)
         senders = "|".join(map(re.escape, {json.loads(line)["sender_subject"] for line in lines.splitlines()}))

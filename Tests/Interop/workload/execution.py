@@ -23,6 +23,8 @@ def execute(state, step):
     elif do == "kill":
         network.nodes[step["at"]].kill()
         network.nodes[step["at"]].start()
+    elif do == "drain":
+        network.drain_and_restart()
     elif do == "bundle":
         carry_bundle(state, step)
     else:

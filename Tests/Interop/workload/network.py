@@ -140,7 +140,6 @@ class Network:
     def start(self):
         port, partner_port = nodes.free_port(), nodes.free_port()
         self.centre = Node(self.cluster, "centre", "init", "--role", "centre", "--listen", f"127.0.0.1:{port}")
-        nodes.wait_until("the newest level", self.centre.has_newest_level)
         self.register_signer()
         self.nodes, self.partner_link = {"centre": self.centre}, Link(partner_port)
         options = {
@@ -157,6 +156,15 @@ class Network:
     def kill(self):
         for node in self.cluster.nodes:
             node.kill()
+
+    def drain_and_restart(self):
+        """The drained centre must refuse a write. Its restart must end the drain, or later steps fail."""
+        self.centre.get("centre/drain", {"dry_run": False})
+        response = self.centre.local("tokens", {"role": "territory", "territory": "KZ-10", "ttl_seconds": 60})
+        if response.get("status") != 503:
+            raise Fatal(f"the drained centre has not refused a write: {response}")
+        self.centre.stop()
+        self.centre.start()
 
     def register_signer(self):
         self.key, name = Ed25519PrivateKey.generate(), x509.Name.from_rfc4514_string("CN=" + SIGNER)

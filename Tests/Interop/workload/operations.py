@@ -27,7 +27,8 @@ OPERATIONS = {
     "destroy": 3,
     "bundle": 3,
     "links": 12,
-    "kill": 2,
+    "kill": 1,
+    "drain": 1,
     "restore": 0,
 }
 # Sequences that chance would seldom produce.
@@ -282,6 +283,9 @@ class Operations:
 
     def kill(self):
         yield {"do": "kill", "at": self.pick(list(self.network.nodes))}
+
+    def drain(self):
+        yield {"do": "drain"}
 
     def bundle(self):
         yield self.link_state(["KZ-75"], self.network.is_apart)
