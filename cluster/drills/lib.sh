@@ -53,32 +53,35 @@ percentile() {
 within() { awk -v v="$1" -v l="$2" 'BEGIN { exit !(v <= l) }' || broken "$3: $1, at most $2"; }
 
 centre_nodes=(centre-1 centre-2 centre-3)
-# Further options of `esep node init`.
-init_options=()
 
-# Creates a centre of one node, and adds two voters in one change: the group never has two voters. A drill can define
-# `host_of NODE` to give each node its own address.
+# Creates a centre of three voters. A drill can define `host_of NODE` to give each node its own address.
 group_of_three() {
-    local node token
+    local node
     declare -gA address=()
     for node in "${centre_nodes[@]}"; do address[$node]="$(host_of "$node"):$(free_port)"; done
     "$esep" node init --role centre --data "$work/centre-1" --name centre-1 --listen "${address[centre-1]}" \
-        "${init_options[@]}" >>"$work/log/centre-1.log" 2>&1
+        >>"$work/log/centre-1.log" 2>&1
     run_node centre-1
-    for node in centre-2 centre-3; do
+    add_two_voters
+}
+
+# Adds both voters in one change: the group never has two voters.
+add_two_voters() {
+    local node token
+    for node in "${centre_nodes[@]:1}"; do
         token=$("$esep" cluster token --role centre --data "$work/centre-1")
         at_node "$node" "$esep" node join --token "$token" --data "$work/$node" --name "$node" \
             --listen "${address[$node]}" >>"$work/log/$node.log" 2>&1
         run_node "$node"
     done
-    "$esep" centre member add centre-2 centre-3 --data "$work/centre-1" >/dev/null
+    "$esep" centre member add "${centre_nodes[@]:1}" --data "$work/centre-1" >/dev/null
     until_true 60 "the learners to catch up" promoted
 }
 
 host_of() { printf '127.0.0.1'; }
 run_node() { start_node "$1"; }
 at_node() { shift; "$@"; }
-promoted() { "$esep" centre member promote centre-2 centre-3 --data "$work/centre-1" >/dev/null 2>&1; }
+promoted() { "$esep" centre member promote "${centre_nodes[@]:1}" --data "$work/centre-1" >/dev/null 2>&1; }
 
 territory_joins() { # CODE NAME
     local token
@@ -148,7 +151,7 @@ cards() { # COUNT SEED FILE [TERRITORY [OPTION…]]
         --from "$(date -u -d '-60 days' +%Y-%m-%d)" --to "$(date -u +%Y-%m-%d)" >"$3"
 }
 
-# Writes the cards of a load. A drill below the newest level defines this function again.
+# Writes the cards of a load. A drill can define this function again.
 cards_of_load() { cards "${@:2}"; } # NODE COUNT SEED FILE TERRITORY
 
 # Registers file after file until $work/enough exists. The receipts stay beside the files. Loads of several territories
@@ -193,7 +196,7 @@ all_even() {
     [ "$applied" = 1 ]
 }
 
-# After a raise of the level, the leader goes on to judge cards again.
+# The leader can still have background work, which it proposes in steps.
 all_even_for_a_while() { all_even "$1" && sleep 3 && all_even "$1" && sleep 3 && all_even "$1"; }
 
 # Checks that no number was given to two documents, by any node. Each receipt names the line of the document in its
