@@ -24,8 +24,8 @@ package final class CentreStore: Sendable {
     let owner: FileOwner
     private let isReadOnly: Bool
     private let holder: CentreLawHolder
-    /// Level of the group after the last committed transaction.
-    package let levelInForce: LevelInForce
+    /// Release and state of the store after the last committed transaction.
+    private let storedUpgrade: Mutex<StoredUpgrade>
     let blind: BlindIndexKey
     let opening: any BlockDecryptor
     let recent = Mutex(RecentRecords())
@@ -59,30 +59,29 @@ package final class CentreStore: Sendable {
     /// Size of the page cache of the connection that writes; 0 before it is set.
     private let cacheMegabytes = Atomic(0)
 
+    /// Opens or creates the store. A store of an older release is migrated, unless it is opened read-only.
+    ///
     /// - Parameters:
     ///   - centre: name of the centre's first node, which is the first author.
     ///   - catalogue: editions that are compiled into the program.
     ///   - authorities: keys that may sign decisions of the nation.
     ///   - verified: note of the decisions whose signatures need no further check; nil to verify all.
-    ///   - highest: highest level that this node supports.
     ///   - isReadOnly: true for a command that only reads: no node has the store open, and the file stays unchanged.
     package init(
         path: String, owner: FileOwner, centre: String, catalogue: Catalogue,
         authorities: [SenderKey] = [], verified: VerifiedDecisions? = nil,
-        blind: BlindIndexKey, opening: any BlockDecryptor, index: NodeIndex, highest: Level = .newest,
-        isReadOnly: Bool = false
+        blind: BlindIndexKey, opening: any BlockDecryptor, index: NodeIndex, isReadOnly: Bool = false
     ) throws(StorageError) {
         let file = try DatabaseFile(
             path: path, schema: CentreSchema.schema, owner: owner, durability: .durable,
             pageSize: CentreSchema.pageBytes,
             paced: true, isReadOnly: isReadOnly
         ) {
-            // This check comes before the first change, even of the schema: an older program must still open the file.
-            _ = try Self.level($0, highest: highest)
+            // This check comes before the first change, so that the later program finds its file as it left it.
+            _ = try StoredUpgrade.admitting($0)
         }
         self.file = file
-        let level = try file.read { try Self.level($0, highest: highest) }
-        levelInForce = LevelInForce(max(level, .oldest), highest: highest)
+        storedUpgrade = Mutex(try file.read(StoredUpgrade.admitting))
         self.index = index
         applying = ApplyCrashMarker(besideStore: path)
         cluster = owner.cluster
@@ -90,44 +89,33 @@ package final class CentreStore: Sendable {
         self.isReadOnly = isReadOnly
         self.blind = blind
         self.opening = opening
-        let base = NationLaw(
-            catalogue: catalogue, at: max(level, .oldest), cluster: owner.cluster, authorities: authorities)
-        let genesis = LogChain.genesis(cluster: owner.cluster, author: AuthorNumber.centre.number)
-        let law = try file.transaction { connection in
-            let law = CentreLaw(
+        let base = NationLaw(catalogue: catalogue, cluster: owner.cluster, authorities: authorities)
+        let law = try file.read { connection in
+            CentreLaw(
                 try Self.law(base, verified, connection), persons: try PersonLinkingState(readingFrom: connection))
-            for (_, table) in law.tables.sorted(by: { $0.key < $1.key }) { try table.make(in: connection) }
-            if !isReadOnly {
-                try FactTable.dropIndexesOfDates(in: connection)
-                try ListIndexes.make(in: connection)
-                for index in CentreSchema.laterIndexes { try connection.execute(index) }
-                for (_, table) in law.tables.sorted(by: { $0.key < $1.key }) { try table.makeIndexes(in: connection) }
-            }
-            let insert = try connection.statement(
-                """
-                INSERT OR IGNORE INTO author(number, role, territory, name, seat, last, digest)
-                VALUES(?, 'centre', 'centre', ?, 1, 0, ?)
-                """)
-            try insert.run(Int64(AuthorNumber.centre.number), centre, genesis.digest.bytes)
-            return law
         }
         holder = CentreLawHolder(law)
-        isUpgraded = try !file.read(PersonLinkingState.areInForce)
+        opening.learn(law.catalogue)
+        let named = try file.read { try RecordNames(readingFrom: $0) }
+        names.withLock { $0 = named }
         let isAnyClosed = try file.read { connection in
             let select = try connection.statement("SELECT EXISTS(SELECT 1 FROM closed)")
             defer { select.reset() }
             return try select.next() && select.integer(0) != 0
         }
         hasClosures.withLock { $0 = isAnyClosed }
+        try insertAuthor(named: centre)
+        if isMigrated {
+            try file.transaction { try Self.makeTables(of: law, withIndexes: !isReadOnly, in: $0) }
+        } else if !isReadOnly {
+            try migrate()
+        }
         let lastApplied = try file.read { try Self.applied($0) }
         settledIndex.store(lastApplied.number, ordering: .releasing)
         try file.read(recordCount.load)
         documentCount.add(0, applied: lastApplied.number)
         try file.read(openEntries.reset)
         try file.read { try SavedTotals.load(into: self, $0) }
-        opening.learn(law.catalogue)
-        let named = try file.read { try RecordNames(readingFrom: $0) }
-        names.withLock { $0 = named }
         beginLikeness()
         let sum = try file.read { try RollingStateDigest.last($0) }
         lastSums.withLock { $0 = sum.map { [$0] } ?? [] }
@@ -136,6 +124,39 @@ package final class CentreStore: Sendable {
         }
         try fitCache()
         try CentreIndexRebuild(store: self).begin(isReadOnly: isReadOnly)
+    }
+
+    /// Seats the centre as the first author of a new store.
+    private func insertAuthor(named name: String) throws(StorageError) {
+        let genesis = LogChain.genesis(cluster: cluster, author: AuthorNumber.centre.number)
+        try file.transaction { connection in
+            try connection.statement(
+                """
+                INSERT OR IGNORE INTO author(number, role, territory, name, seat, last, digest)
+                VALUES(?, 'centre', 'centre', ?, 1, 0, ?)
+                """
+            ).run(Int64(AuthorNumber.centre.number), name, genesis.digest.bytes)
+        }
+    }
+
+    /// Creates the fact tables and columns that the store lacks.
+    static func makeTables(of law: CentreLaw, withIndexes: Bool = true, in connection: Connection) throws {
+        let tables = law.tables.sorted { $0.key < $1.key }.map(\.value)
+        for table in tables { try table.make(in: connection) }
+        guard withIndexes else { return }
+        try ListIndexes.make(in: connection)
+        for table in tables { try table.makeIndexes(in: connection) }
+    }
+
+    /// Runs the `StoreMigration` in one durable transaction. A store that is opened read-only changes only in memory.
+    func migrate() throws(StorageError) {
+        do throws(StorageError) {
+            let (upgrade, law) = try file.transaction { try StoreMigration.run(on: self, $0) }
+            holder.replace(with: law)
+            storedUpgrade.withLock { $0 = upgrade }
+        } catch {
+            throw error.ofMigration
+        }
     }
 
     /// Gives the connection that writes a cache for the pages that a transaction changes, and for the inner pages of
@@ -169,11 +190,28 @@ package final class CentreStore: Sendable {
         }
     }
 
-    /// True if this process has opened the store before its persons were derived.
-    package let isUpgraded: Bool
+    var upgradeRow: StoredUpgrade { storedUpgrade.withLock { $0 } }
+    /// State of the store in the upgrade to this release.
+    package var upgrade: UpgradeState { upgradeRow.state }
+    /// Release of the last applied upgrade entry: the former one until this release's entry is applied.
+    package var groupLevel: Level { upgradeRow.groupLevel }
+    /// False for a store of an older release that is opened read-only. Its derived rows follow other rules.
+    package var isMigrated: Bool { upgradeRow.isMigrated }
 
-    /// Last sums over the derived tables (`RollingStateDigest`), which other voters compare with their own.
-    package var sums: [StateSum] { lastSums.withLock { $0 } }
+    /// Makes this store the one that counts, because a recovery continues from it. A store that is behind becomes
+    /// current. A pending store becomes current with the next upgrade entry. The change is durable.
+    package func adoptOwnState() throws(StorageError) {
+        idle.wait()
+        defer { idle.signal() }
+        if let adopted = try StoredUpgrade.adopt(file) { storedUpgrade.withLock { $0 = adopted } }
+    }
+
+    /// Last sums over the derived tables (`RollingStateDigest`), which other voters compare with their own. A store
+    /// that is not current has none, because it may differ from the others without a fault.
+    package var sums: [StateSum] {
+        let sums = lastSums.withLock { $0 }
+        return upgrade == .current ? sums : []
+    }
 
     /// Law after the last committed transaction.
     package var lawInForce: LawInForce { holder.inForce }
@@ -304,8 +342,7 @@ package final class CentreStore: Sendable {
                 stamp: Stamp(bits: UInt64(bitPattern: stamp.integer(0))), opening: opening,
                 nextDue: try PendingRuleChecks.nextDue(connection),
                 log: CentreStart.Log(step: logStep, steps: log.stretches(of: logStep, applied: applied), store: size))
-            start.level = try Self.level(connection, highest: levelInForce.highest)
-            start.newest = levelInForce.highest
+            start.upgrade = upgrade
             start.rejections = try RejectedBatches(connection: connection).rejections(in: log, applied: applied)
             start.hasIndex = index.lacks == 0
             return start
@@ -362,7 +399,6 @@ package final class CentreStore: Sendable {
         applied.durable = LogIndex(file.durableMark)
         if let law { holder.replace(with: law) }
         if let last = applied.entries.last { settledIndex.store(last.mark.index.number, ordering: .releasing) }
-        levelInForce.raise(to: applied.level)
         do {
             try index.insert(
                 indexing.documents, terms: indexing.terms, upTo: indexing.upToAddresses, endsLot: indexing.endsLot)
@@ -403,6 +439,7 @@ package final class CentreStore: Sendable {
             var last: UInt64?
             var (recordChange, documents): (Int64, Int64) = (0, 0)
             var entryChanges: OpenEntryCounts.Tally?
+            var upgrade = upgradeRow
             let (applied, indexing, names, table, law, sums) = try file.transaction(synced: false, mark: last) {
                 connection in
                 let work = try CentreApply(store: self, connection: connection)
@@ -410,8 +447,10 @@ package final class CentreStore: Sendable {
                 last = applied.entries.last?.mark.index.number
                 (recordChange, documents) = (work.recordChange, work.confirmedDocuments)
                 entryChanges = work.factNotes.isEverything ? nil : work.entryChanges
+                upgrade = work.upgrade
                 return (applied, work.indexing, work.preparer.names, work.likeness.table, work.changedLaw, work.sums)
             }
+            storedUpgrade.withLock { $0 = upgrade }
             recordCount.add(recordChange, applied: last)
             documentCount.add(documents, applied: last)
             openEntries.add(entryChanges, applied: last)

@@ -48,7 +48,7 @@ extension CentreApply {
         case .recovered(let recovery):
             try takeRecovery(recovery, at: at)
             // A lost entry can have spent or ended any join token.
-            if level >= .sixth { try RegistryRows(connection).endUnusedTokens() }
+            try RegistryRows(connection).endUnusedTokens()
         case .bundleEpoch(let epoch):
             return try decisions.begin(epoch, at: at, index: index)
         case .territory(let act):
@@ -56,7 +56,7 @@ extension CentreApply {
         case .transferred(let transfer):
             return try sharing.transfer(transfer, at: at, index: index)
         case .levelRaised(let raise):
-            return try take(raise, at: at, index: index)
+            try take(raise, at: at)
         }
         return .recorded(at: at, index: index)
     }

@@ -112,7 +112,6 @@ extension CentreApply {
         let isFirstOpening = opens && !record.documents.contains { $0.entry.act.opens }
         let isTextClosed = record.closure?.closes(0, in: entry.at, opens: true) ?? false
         if isFirstOpening, isTextClosed { try DestroyedContentTokens(apply: self).keep(document.content, anchor) }
-        var findings: [Law.Finding] = []
         let serial: Serial
         if let joined {
             serial = joined
@@ -120,7 +119,6 @@ extension CentreApply {
             // A document that arrives through two territories makes one record with one number.
             serial = record.number
             try numbers.keepGiven(of: entry, beside: serial, anchor: anchor)
-            findings = try compare(document, at: entry.at, with: before, in: anchor, isTextClosed: isTextClosed)
         } else {
             serial = try numbers.confirm(entry, anchor: anchor)
         }
@@ -148,23 +146,9 @@ extension CentreApply {
         if opens, record.documents.allSatisfy({ !$0.entry.act.opens || added.rank < $0.rank }) {
             counted = (acceptedDay(entry), author.territory)
         }
-        findings += try derive(
+        let findings = try derive(
             record, with: added, anchor: anchor, id: place.id, number: number, counted: counted, isUnread: isUnread)
         return DocumentReceipt(confirmed: serial, findings: findings)
-    }
-
-    /// Compares a second opening of a record with the first one. Stores and returns a finding if they differ.
-    private func compare(
-        _ document: PreparedDocument, at: LogAddress, with first: KnownDocument, in anchor: Int64, isTextClosed: Bool
-    ) throws -> [Law.Finding] {
-        // `RecordAssignment` has compared the values, and only the spelling can differ.
-        if law.nation.detectsAllConflicts { return [] }
-        let isSame =
-            try isTextClosed
-            ? DestroyedContentTokens(apply: self).isSame(document.content, anchor) : first.content == document.content
-        guard !isSame else { return [] }
-        let finding = Law.Finding(code: "V004", severity: .error, path: "doc_id")
-        return [try keep(finding, of: document, anchor: anchor, at: at)]
     }
 
     /// Derives the rows of a record again after one more document, and returns the findings.
@@ -193,7 +177,7 @@ extension CentreApply {
         let findings = try settle(
             changed, anchor: anchor, at: added.at, number: number, territory: counted.territory, previous: previous,
             place: record.documents.count)
-        if isUnread, changed.isCancelled, level >= .fifth { try cancelAccounts(ofUnread: changed, anchor, number) }
+        if isUnread, changed.isCancelled { try cancelAccounts(ofUnread: changed, anchor, number) }
         try blocks.noteCorrected(changed, anchor: anchor, id: id, former: persons, place: record.documents.count)
         return findings
     }

@@ -34,11 +34,11 @@ extension CentreApply {
         try (linkedCards ?? LinkedCards(statements)).cards(about: subject)
     }
 
-    /// Returns the records of a subject that the rules about searches see. From level 5 on, 64 fines do not hide the
-    /// release or the escape that follows them.
+    /// Returns the records of a subject that the rules about searches see. 64 fines must not hide the release or
+    /// the escape that follows them.
     func kindsOfRecords(ofSought subject: SubjectNumber) throws -> [(anchor: Int64, kind: String)] {
         let first = try kindsOfRecords(of: subject)
-        guard first.count == CentreLimits.nationRecords, law.catalogue.level >= 5,
+        guard first.count == CentreLimits.nationRecords,
             // An organisation has no statement, and can get thousands of fines a day.
             try connection.holds("SELECT 1 FROM said WHERE subject = ?", Int64(subject.number))
         else { return first }

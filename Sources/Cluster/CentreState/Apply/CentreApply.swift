@@ -30,10 +30,8 @@ final class CentreApply {
     private var isLawChanged = false
     /// Law after the commit. Nil if this transaction does not change it.
     var changedLaw: CentreLaw? { isLawChanged ? law : nil }
-    /// Level to which the group was raised at this entry of the log.
-    private(set) var raised: Level
-    /// Level whose rules apply at this entry of the log. A group below the oldest level has those of the oldest one.
-    var level: Level { max(raised, .oldest) }
+    /// State of the store at this entry of the log. The store uses it after the commit.
+    var upgrade: StoredUpgrade
     var authors: [AuthorNumber: CentreAuthor]
     /// Cards of territories that this transaction has applied, by address.
     private(set) var newCards: [Int64: PreparedEntry] = [:]
@@ -94,7 +92,7 @@ final class CentreApply {
             salts.learn(salt, at: LogAddress(author: .centre, index: 0))
         }
         law = store.law
-        raised = try CentreStore.level(connection, highest: store.levelInForce.highest)
+        upgrade = store.upgradeRow
         indexing = CentreIndexing(store.index)
         downlinks = Downlinks(connection, statements)
         preparer = store.preparer(salts: salts)
@@ -106,7 +104,8 @@ final class CentreApply {
         statements.sets = try writtenSets()
     }
 
-    /// Returns the sets of tables that get accounts and facts. Those from before level 4 get nothing more.
+    /// Returns the sets of tables that get accounts and facts. The set that a `PersonDerivation` replaces gets
+    /// nothing more.
     func writtenSets() throws -> [TableSet] {
         try TableSet.all(in: connection).filter { $0 == .next || law.persons == .present }
     }
@@ -117,15 +116,6 @@ final class CentreApply {
         law.move(to: nation)
         if isEnacted, !isTrial { store.opening.learn(nation.catalogue) }
         adoptLaw(hasNewRules: isEnacted)
-    }
-
-    /// Puts a new level in force for the entries after this one.
-    func raise(to level: Level) {
-        raised = level
-        law.raise(to: level)
-        // Rows can move to tables with other names.
-        factNotes.noteEverything()
-        adoptLaw(hasNewRules: true)
     }
 
     /// Puts other rules about persons in force for the entries after this one.
@@ -150,10 +140,8 @@ final class CentreApply {
         _ applications: [CentreStore.Application], more: () throws -> CentreStore.Application? = { nil }
     ) throws -> CentreApplied {
         var entries: [CentreApplied.One] = []
-        if law.persons == .former, !applications.isEmpty { try personDerivation.begin() }
         var given = applications[...]
         while let application = try given.popFirst() ?? more() {
-            let isByOtherRules = isByOtherRules(application)
             switch application {
             case .nothing(let mark):
                 entries.append(.init(mark: mark, result: .nothing))
@@ -166,7 +154,7 @@ final class CentreApply {
                 }
                 try downlinkPacking.packNext()
             }
-            if isByOtherRules || raised >= .fourth && RollingStateDigest.isDue(at: application.mark.index) {
+            if RollingStateDigest.isDue(at: application.mark.index) {
                 try finish(application.mark.index)
                 sums.append(
                     try RollingStateDigest(connection: connection)
@@ -185,17 +173,17 @@ final class CentreApply {
         var applied = CentreApplied(
             entries: entries, seats: seats, counters: try counters.ownSeries(), stamp: stamp,
             nextDue: try PendingRuleChecks.nextDue(connection))
-        applied.level = raised
+        applied.upgrade = upgrade.state
         return applied
     }
 
-    /// True if an earlier release stores other rows for this entry. Voters that it left at different entries then
-    /// differ, for example in the numbers of persons. An extra step of the `RollingStateDigest` shows this at once:
-    /// voters have equal sums only if they have made the same steps.
-    private func isByOtherRules(_ application: CentreStore.Application) -> Bool {
-        guard case .proposal(_, let batch) = application else { return false }
-        if case .batch = batch.content, raised < .fourth { return true }
-        return law.persons == .deriving
+    /// Runs `body` at the index and the leader's time of the last applied entry, and stores the result.
+    func extendLastEntry(_ body: () throws -> Void) throws {
+        index = try CentreStore.applied(connection)
+        leaderMilliseconds = latestMilliseconds
+        lastEarlierSubject = try lastSubject()
+        try body()
+        try finish(index)
     }
 
     private func applyNotingPosition(_ batch: PreparedBatch, at index: LogIndex) throws -> CentreApplied.Result {
@@ -214,7 +202,7 @@ final class CentreApply {
         let isPastWrongClock = latestMilliseconds > leaderMilliseconds + UInt64(ClockWatch.wrongMilliseconds)
         let formerDay = Day(milliseconds: latestMilliseconds)
         latestMilliseconds = isPastWrongClock ? leaderMilliseconds : max(latestMilliseconds, leaderMilliseconds)
-        if Day(milliseconds: latestMilliseconds) < formerDay, law.awaitsDates { try accounts.revertEarlyEvents() }
+        if Day(milliseconds: latestMilliseconds) < formerDay { try accounts.revertEarlyEvents() }
         switch batch.content {
         case .own(let entries):
             return .own(try applyOwn(entries, at: index))
@@ -229,10 +217,6 @@ final class CentreApply {
             return .nothing
         case .rejected(let author, let reason): return reject(author, reason)
         case .unreadable(let author, let reason):
-            try skipUnreadable(reason)
-            return reject(author, reason)
-        case .batch(let author, _, _, _, _, _) where batch.level > level:
-            let reason = "a batch of author \(author.number) is of level \(batch.level.number)"
             try skipUnreadable(reason)
             return reject(author, reason)
         case .batch(let author, let first, let previous, let digest, let leaves, let entries):
@@ -258,7 +242,7 @@ final class CentreApply {
         return .rejected(frontier ?? Frontier(author: author?.number ?? 0, index: 0, digest: .zero), reason: reason)
     }
 
-    /// Prepares entries again if the editions or the level have changed since, or if a block did not open.
+    /// Prepares entries again if the editions have changed since, or if a block did not open.
     ///
     /// A leader prepares ahead of the store. So its preparer can know the start in a batch that was never applied, or
     /// lack the one in an earlier leader's batch. Only the stored salts are the same on all voters.
@@ -320,8 +304,11 @@ final class CentreApply {
                 throw StorageError.damaged(file: connection.file, what: "the centre's author row is missing")
             }
             let at = LogAddress(author: .centre, index: author.last + 1)
-            guard case .success(let read) = own.read, allows(read) else {
-                let reason = "the centre's own entry cannot be read: \(own.fault)"
+            let read: Entry
+            switch own.read {
+            case .success(let entry): read = entry
+            case .failure(let fault):
+                let reason = "the centre's own entry cannot be read: \(fault)"
                 try skipUnreadable(reason)
                 outcomes.append(.refused(code: "own", reason: reason))
                 continue

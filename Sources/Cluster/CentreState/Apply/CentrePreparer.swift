@@ -72,17 +72,13 @@ package struct CentrePreparer: Sendable {
         case .rejection(let rejection):
             return PreparedBatch(leaderMilliseconds: proposal.leaderMilliseconds, content: .rejection(rejection))
         case .batch(let batch):
-            var level = Level.first
-            let content = prepare(batch, leaderMilliseconds: proposal.leaderMilliseconds, &level)
+            let content = prepare(batch, leaderMilliseconds: proposal.leaderMilliseconds)
             return PreparedBatch(
-                leaderMilliseconds: proposal.leaderMilliseconds, content: content, editions: law.editions, level: level)
+                leaderMilliseconds: proposal.leaderMilliseconds, content: content, editions: law.editions)
         }
     }
 
-    /// - Parameter level: raised to the highest level of the entries.
-    private mutating func prepare(
-        _ batch: Proposal.Batch, leaderMilliseconds: UInt64, _ level: inout Level
-    ) -> PreparedBatch.Content {
+    private mutating func prepare(_ batch: Proposal.Batch, leaderMilliseconds: UInt64) -> PreparedBatch.Content {
         let digests = ChainDigests(before: batch.previous, batch.entries)
         guard digests.last == batch.digest, !batch.entries.isEmpty else {
             return .rejected(
@@ -96,9 +92,7 @@ package struct CentrePreparer: Sendable {
             let index = batch.first + UInt64(offset)
             do throws(WireError) {
                 let at = LogAddress(author: batch.author, index: index)
-                let (entry, needed) = try EntryCodec.decodeWithLevel(bytes)
-                level = max(level, needed)
-                prepared.append(prepare(entry, bytes, at: at, leaderMilliseconds: leaderMilliseconds))
+                prepared.append(try prepare(bytes, at: at, leaderMilliseconds: leaderMilliseconds))
             } catch {
                 return .unreadable(
                     author: batch.author,
@@ -191,7 +185,7 @@ package struct CentrePreparer: Sendable {
         record.named = references?.fields.compactMap(record.values.text) ?? []
         record.referring = references?.domains.map { blind.token($0, name) } ?? []
         guard record.isCounted else { return record }
-        record.keys += record.doubts(by: blind, under: law.nation)
+        record.keys += record.doubts(by: blind)
         record.facts = record.kind.facts(of: record.values)
         if let closure { record.keepFacts(closure) }
         if isNew { record.asking = asking(about: record, plan) }
@@ -305,7 +299,7 @@ package struct CentrePreparer: Sendable {
             awaiting: [],
             latest: documents.map(\.stamp).max() ?? first.stamp, claims: [])
         if shown.values != written { record.numbers = written.all.filter { !shown.values[$0.field].contains($0) } }
-        if catalogue.level >= 6 { record.legacyDay = earlier }
+        record.legacyDay = earlier
         if earlier != nil, stepValues.isEmpty, law.nation.senders.isMigrated(documents.map(\.entry)) {
             shown.values = shown.values.replacing(by: kind.confirmedValues(ofMigrated: shown.values))
         }
@@ -331,7 +325,7 @@ package struct CentrePreparer: Sendable {
     func history(
         of documents: [CentreDocument], _ plan: KindLookup, accounted: Day, last: Values
     ) -> [(day: Day, values: Values)] {
-        let own = catalogue.level >= 6 ? plan.kind.documentDay(in: last) : nil
+        let own = plan.kind.documentDay(in: last)
         func day(of document: CentreDocument, accepted: Day) -> Day {
             law.nation.senders.earlierDay(own, of: document.entry.sender, accepted: accepted) ?? accepted
         }

@@ -36,6 +36,7 @@ extension CentreStore {
     }
 
     /// Applies the entries of the next transaction to a store that is opened read-only, so its files stay unchanged.
+    /// A store of an older release is migrated first, as at a start.
     ///
     /// - Throws: `StorageError.cannotApply` if one of the entries would stop the node.
     package func applyNextEntries(of log: RaftStore) throws(StorageError) {
@@ -46,6 +47,7 @@ extension CentreStore {
                 entry: fatal.index, what: fatal.what, reason: "the node has ended \(fatal.ends) times while applying it"
             )
         }
+        if !isMigrated { try migrate() }
         var rejections = try file.read {
             try RejectedBatches(connection: $0).rejections(in: log, applied: stored.applied)
         }

@@ -16,27 +16,10 @@ struct DownlinkPacking: ApplyComponent {
     func packNext() throws {
         let full = apply.downlinks.full
         apply.downlinks.full = []
-        guard apply.raised >= .fourth else { return }
         for (territory, span) in full where span > 1 { try pack(span - 1, of: territory) }
     }
 
-    /// Notes for later that the items from before level 4 must be packed.
-    func begin() throws {
-        let long = try connection.statement("SELECT territory FROM downlink_end WHERE last >= ? ORDER BY territory")
-        long.bind(Int64(2 * Self.span))
-        while try long.next() { try apply.deferredTasks.put(off: .packing, on: 1, long.text(0)) }
-    }
-
-    /// Packs a span from before level 4, and notes the next one. A span can have thousands of cards, and many at once
-    /// would delay the registrations behind the proposal.
-    func pack(former span: Int64, of territory: String) throws {
-        let span = DownlinkPosition(span)
-        guard try span < apply.downlinks.end(of: territory) / Self.span else { return }
-        try pack(span, of: territory)
-        try apply.deferredTasks.put(off: .packing, on: Int64(span) + 1, territory)
-    }
-
-    private func pack(_ span: DownlinkPosition, of territory: String) throws {
+    func pack(_ span: DownlinkPosition, of territory: String) throws {
         let select = try connection.statement(
             """
             SELECT position, bytes FROM downlink WHERE territory = ? AND position > ? AND position <= ? AND at IS NULL

@@ -4,11 +4,11 @@ import Vault
 
 /// Appends entries to the Merkle tree over all logs (`Vault.MerkleTree`), in apply order.
 ///
-/// The tree starts when the group's feature level is first raised, so it is identical on all voters. Its first leaves
-/// are the last entries of all logs at that moment. They cover all earlier entries as a whole.
+/// A store can have entries from before its tree. The first leaves are then the last entries of all logs at that
+/// moment, and cover all earlier entries as a whole.
 struct MerkleTreeRows {
     private let statements: CentreStatements
-    /// Number of leaves. 0 before the tree begins.
+    /// Number of leaves.
     private(set) var size: UInt64
 
     /// Leaves, or tiles of the level below, under one tile.
@@ -19,7 +19,7 @@ struct MerkleTreeRows {
         size = try CentreMerkleTree.size(statements.connection)
     }
 
-    /// Begins the tree, unless it has begun.
+    /// Adds the leaves that cover the entries from before the tree.
     mutating func begin(with authors: [CentreAuthor]) throws {
         guard size == 0 else { return }
         for author in authors.sorted(by: { $0.number < $1.number }) where author.last > 0 {
@@ -30,7 +30,6 @@ struct MerkleTreeRows {
 
     /// Appends the hashes of the leaves (`LogLeaf`) of applied entries.
     mutating func append(_ leaves: [Digest]) throws {
-        guard size > 0 else { return }
         for leaf in leaves { try insert(leaf) }
     }
 

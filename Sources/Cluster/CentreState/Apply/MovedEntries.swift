@@ -56,7 +56,7 @@ struct MovedEntries: ApplyComponent {
     /// Returns the confirmed number of the entry, or nil if it has none.
     func repeated(_ entry: PreparedEntry, author: CentreAuthor) throws -> DocumentReceipt? {
         guard case .document(let document) = entry.body else { return nil }
-        let applied = try law.nation.detectsAllConflicts ? appliedAddress(of: entry) : nil
+        let applied = try appliedAddress(of: entry)
         guard let known = try apply.placing.known(document.entry, at: applied, of: author) else { return nil }
         let anchor = known.opening.packed
         try RecordRows(statements: statements)

@@ -10,8 +10,8 @@ import Wire
 ///
 /// After data loss, territories report the confirmed numbers that they received. Each reported number is reserved for
 /// its entry until the territory sends the entry again, or moves it to another log and sends it from there. New numbers
-/// begin above all that can be lost, so they need no report. A recovery below level 5 skips none: it waits for all
-/// reports, and assigns the numbers that no territory reports again, lowest first.
+/// begin above all that can be lost, so they need no report. A stored recovery can have skipped none: it waits for
+/// all reports, and assigns the numbers that no territory reports again, lowest first.
 struct NumberLedger: ApplyComponent {
     let apply: CentreApply
 
@@ -163,9 +163,7 @@ struct NumberLedger: ApplyComponent {
         if let free { return free }
         if let territory = apply.authors[entry.at.author]?.territory, apply.hasDownlink(territory) {
             var notice = RenumberingNotice(index: entry.at.index, formerNumber: ConfirmedNumber(first).text)
-            if apply.level >= .seventh {
-                (notice.author, notice.milliseconds) = (entry.at.author.number, apply.leaderMilliseconds)
-            }
+            (notice.author, notice.milliseconds) = (entry.at.author.number, apply.leaderMilliseconds)
             try apply.downlinks.send(
                 DownlinkItem.notice(Notice(code: RenumberingNotice.code, text: notice.text)).encoded(), to: territory)
         }
@@ -173,7 +171,7 @@ struct NumberLedger: ApplyComponent {
     }
 
     /// Returns the confirmed numbers that people were given for an entry, the latest first: those that its territory
-    /// reported, and those that a moved entry names. From level 4 on, the number of a moved entry is also found by the
+    /// reported, and those that a moved entry names. The number of a moved entry is also found by the
     /// addresses that the entry had when its territory reported the number.
     private func givenNumbers(of entry: PreparedEntry) throws -> [Serial] {
         guard try entry.origin != nil || hasReservedNumbers() else { return [] }
@@ -182,7 +180,7 @@ struct NumberLedger: ApplyComponent {
             for place in entry.formerPlaces.reversed() {
                 numbers += [place.confirmed, try reservedNumber(ofMoved: place.at)]
             }
-            // A territory of an older release names the first address only.
+            // A stored entry can name the first address only.
             if entry.formerPlaces.isEmpty { numbers.append(try reservedNumber(ofMoved: origin.at)) }
         }
         return numbers.compactMap(\.self).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }

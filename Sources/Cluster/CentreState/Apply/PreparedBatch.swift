@@ -14,14 +14,11 @@ package struct PreparedBatch: Sendable {
     package var content: Content
     /// Value of `CentreLaw.editions` at the preparer.
     package var editions: Int
-    /// The lowest level whose programs can read all entries of a batch.
-    package var level: Level
 
-    package init(leaderMilliseconds: UInt64, content: Content, editions: Int = 0, level: Level = .first) {
+    package init(leaderMilliseconds: UInt64, content: Content, editions: Int = 0) {
         self.leaderMilliseconds = leaderMilliseconds
         self.content = content
         self.editions = editions
-        self.level = level
     }
 
     package enum Content: Sendable {
@@ -56,14 +53,6 @@ package struct OwnEntry: Sendable {
             read = .success(try EntryCodec.decodeStrictly(bytes))
         } catch {
             read = .failure(error)
-        }
-    }
-
-    /// Reason why the entry cannot be decoded at the level in force.
-    var fault: WireError {
-        switch read {
-        case .success(let entry): .laterLevel(entry.level.number)
-        case .failure(let error): error
         }
     }
 
@@ -158,12 +147,12 @@ struct DescribedRecord: Sendable {
     var accounted: Day
     /// Day on which reports count the record: `accounted`, or the own day of a card from an earlier register.
     var counted: Day
-    /// Own day of a card from an earlier register, from level 6 on; otherwise nil.
+    /// Own day of a card from an earlier register; otherwise nil.
     var legacyDay: Day?
     /// True if the opening document arrived after its term (rule V006).
     var isLate: Bool
     var accepted: Stamp
-    /// Numbers of cases and acts are in the form in which they are compared (`WrittenNumbers`), from level 4 on.
+    /// Numbers of cases and acts are in the form in which they are compared (`WrittenNumbers`).
     var values: Values
     /// The values with numbers as they were written, for letters.
     var written: Values

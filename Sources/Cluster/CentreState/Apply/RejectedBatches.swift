@@ -4,17 +4,11 @@ package import Roles
 package import Storage
 package import Wire
 
-/// Table of the batches that were skipped because they failed at apply. The first rejection creates it.
+/// Table of the batches that were skipped because they failed at apply.
 struct RejectedBatches {
     let connection: Connection
 
     func insert(_ logged: LoggedRejection) throws {
-        try connection.execute(
-            """
-            CREATE TABLE IF NOT EXISTS rejected_batch(
-                batch INTEGER PRIMARY KEY, rejection INTEGER NOT NULL, author INTEGER NOT NULL,
-                first INTEGER NOT NULL, last INTEGER NOT NULL, reason TEXT NOT NULL)
-            """)
         let one = logged.rejection
         try connection.statement("INSERT INTO rejected_batch VALUES(?, ?, ?, ?, ?, ?)").run(
             Int64(one.batch.number), Int64(logged.index.number), Int64(one.author.number), Int64(one.first),
@@ -45,8 +39,7 @@ struct RejectedBatches {
     }
 
     fileprivate func select(_ condition: String) throws -> [LoggedRejection] {
-        guard try connection.holds("SELECT 1 FROM sqlite_schema WHERE name = 'rejected_batch'") else { return [] }
-        return try connection.rows("SELECT * FROM rejected_batch WHERE \(condition) ORDER BY batch") { row in
+        try connection.rows("SELECT * FROM rejected_batch WHERE \(condition) ORDER BY batch") { row in
             let rejection = BatchRejection(
                 batch: LogIndex(UInt64(row.integer(0))), author: AuthorNumber(UInt32(row.integer(2))),
                 first: EntryIndex(row.integer(3)), last: EntryIndex(row.integer(4)), reason: row.text(5))

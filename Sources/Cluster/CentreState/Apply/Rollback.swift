@@ -40,7 +40,7 @@ struct RollbackRows: ApplyComponent {
 
     /// Every voter compares the checkpoint itself, so a leader with a stale store cannot stop the centre.
     func record(_ hex: String, generation: UInt64, at: LogAddress) throws {
-        guard apply.level >= .sixth, try !isRolledBack, try generation == CentreStore.generation(connection),
+        guard try !isRolledBack, try generation == CentreStore.generation(connection),
             let checkpoint = Hex.decode(hex).flatMap({ Checkpoint($0) }), try !checkpoint.isContained(in: connection)
         else { return }
         // The centre has written entries since the reset. Only those have later timestamps than the checkpoint.

@@ -1,6 +1,6 @@
 package import Records
 
-/// Confirmed numbers that a recovery leaves out from level 5 on, because the lost centre may have assigned them.
+/// Confirmed numbers that a recovery leaves out, because the lost centre may have assigned them.
 package enum SkippedNumbers {
     static let action = "numbers-skipped"
 

@@ -125,7 +125,7 @@ struct CentreIndexRebuild {
         for anchors in steps ?? [] {
             try goesOn()
             let terms = try store.file.read { connection in
-                try anchors.flatMap(IndexReading(store: store, connection: connection).terms)
+                try anchors.flatMap { try self.terms(ofDerived: $0, connection) }
             }
             try store.index.insert([], terms: terms, upTo: [])
             try report.add(EntryIndex(anchors.count))
@@ -140,6 +140,12 @@ struct CentreIndexRebuild {
         }
     }
 
+    /// Includes the terms of the record's subjects, because a derivation can give a subject new keys.
+    private func terms(ofDerived anchor: Int64, _ connection: Connection) throws -> [NodeIndex.Term] {
+        try Array(IndexReading(store: store, connection: connection).terms(of: anchor))
+            + DerivedSteps(connection: connection).subjectTerms(of: anchor, in: store)
+    }
+
     private func terms(
         ofRecordsAfter last: Int64, _ connection: Connection
     ) throws -> (terms: [NodeIndex.Term], next: Int64?) {
@@ -151,12 +157,11 @@ struct CentreIndexRebuild {
             ORDER BY at LIMIT ?4
             """)
         select.bind(last, Int64(DeferredWork.day.number), DeferredWork.records.rawValue, Int64(Self.partEntries))
-        let work = IndexReading(store: store, connection: connection)
         var terms: [NodeIndex.Term] = []
         var next: Int64?
         while try select.next() {
             next = select.integer(0)
-            terms += try work.terms(of: select.integer(0))
+            terms += try self.terms(ofDerived: select.integer(0), connection)
         }
         return (terms, next)
     }
@@ -330,7 +335,7 @@ struct IndexReading {
             identity: names.id(
                 RecordID(sender: entry.sender, document: entry.document), in: names.territories[at.author] ?? "", at: at
             ))
-        // In a store from before amendments had places, the terms come from the current record.
+        // A stored amendment can lack its place. The terms then come from the current record.
         return (document.rows, try terms(of: record, upTo: places[at.packed] ?? .max, places))
     }
 

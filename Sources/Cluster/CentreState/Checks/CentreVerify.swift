@@ -22,6 +22,8 @@ package struct CentreCheck {
             case cut
             /// Accounts are still being derived again, so the tables contain old ones.
             case deriving
+            /// The store is of an older release, so its accounts follow other rules.
+            case notMigrated
         }
 
         mutating func differs(_ sentence: String) {
@@ -84,7 +86,8 @@ package struct CentreCheck {
     package func accounts(
         goesOn: @escaping (Progress) -> Bool = { _ in true }
     ) throws(StorageError) -> Verification {
-        try store.file.read { connection in
+        guard store.isMigrated else { return Verification(compared: 0, differences: [], obstacle: .notMigrated) }
+        return try store.file.read { connection in
             let check = try AccountsCheck(store: store, connection: connection, goesOn: goesOn)
             do {
                 if try check.isDeriving() {
@@ -109,7 +112,9 @@ package struct CentreCheck {
             let list: [String] = try connection.rows(
                 "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'sqlite_%' ORDER BY name"
             ) { $0.text(0) }
-            for name in list { tables.append((name, try digest(of: name, connection))) }
+            for name in list where name != StoredUpgrade.table {
+                tables.append((name, try digest(of: name, connection)))
+            }
             return (try CentreStore.applied(connection), tables)
         }
     }

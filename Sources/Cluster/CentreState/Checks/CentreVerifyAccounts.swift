@@ -38,7 +38,7 @@ final class AccountsCheck {
         today = try CentreStore.day(connection)
     }
 
-    /// Returns true if accounts wait to be derived again, as after a raise of the level.
+    /// Returns true if accounts wait to be derived again, as after an upgrade.
     func isDeriving() throws -> Bool {
         if try !PersonLinkingState.areInForce(connection) || InPlaceDerivation.percent(connection) != nil {
             return true
@@ -160,7 +160,7 @@ final class AccountsCheck {
                 ).cards(for: followUp) { slot in line.parties.first { $0.slot == slot }?.subject }
             }
         ).compactMap { event in
-            if preparer.law.awaitsDates, event.isPending(on: max(line.day, today)) { return nil }
+            if event.isPending(on: max(line.day, today)) { return nil }
             var event = event
             event.scope = event.scope.sealed(by: store.blind)
             return event

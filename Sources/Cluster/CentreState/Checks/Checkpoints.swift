@@ -24,7 +24,7 @@ struct Checkpoint: Equatable {
         guard size > 0 else { return nil }
     }
 
-    /// Reads the present state. Returns nil before the tree begins.
+    /// Reads the present state. Returns nil before the first entry.
     init?(_ connection: Connection) throws {
         size = try CentreMerkleTree.size(connection)
         guard size > 0 else { return nil }
@@ -59,9 +59,8 @@ package struct Checkpoints: Sendable {
         key = Secret(Digest.of(Array(("esep checkpoint\n" + authorityKey).utf8)).bytes).map { BlindIndexKey($0) }
     }
 
-    /// Returns the checkpoint of the present state; no bytes below level 6.
+    /// Returns the checkpoint of the present state; no bytes before the first entry.
     package func issue() throws(StorageError) -> [UInt8] {
-        guard store.levelInForce.current >= .sixth else { return [] }
         let recovery = try store.lastRecovery()
         guard let checkpoint = try store.file.read({ try Checkpoint($0) }) else { return [] }
         return authenticated(checkpoint, after: recovery)

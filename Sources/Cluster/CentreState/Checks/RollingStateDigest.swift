@@ -18,7 +18,7 @@ struct RollingStateDigest {
     /// Rows of a step: one for each millisecond since the last one, by the clocks of the leaders. So a step costs less
     /// than a hundredth of the time, and the rows of 10 million documents take some days.
     private static let rows: ClosedRange<UInt64> = 100...50_000
-    private static let leftOut = ["archive", "owner", "walk"]
+    private static let leftOut = ["archive", "owner", StoredUpgrade.table, "walk"]
     /// Greatest number of columns in a primary key.
     static let keyColumns = 6
 
@@ -98,8 +98,8 @@ struct RollingStateDigest {
 
 /// Statements that scan a table in primary key order. They return the key columns, then all values as one string.
 ///
-/// Two releases can order a table's columns differently, or one can have an extra empty column. The string therefore
-/// names each column, sorts the columns by name, and omits NULL.
+/// Stores of different ages can order a table's columns differently, or one can have an extra empty column. The string
+/// therefore names each column, sorts the columns by name, and omits NULL.
 private struct DigestedTable {
     /// Number of columns in the primary key.
     let keys: Int

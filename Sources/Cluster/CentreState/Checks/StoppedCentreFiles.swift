@@ -45,8 +45,7 @@ package struct StoppedCentreFiles {
     /// - Parameters:
     ///   - path: path of the store.
     ///   - log: path of the Raft log.
-    ///   - isReadOnly: true to open both read-only. If an older program kept the log in the store, both are opened for
-    ///     writing and the log is moved out.
+    ///   - isReadOnly: true to open both read-only. If the log has not begun, both are opened for writing.
     package init(path: String, log: String, owner: FileOwner, isReadOnly: Bool) throws(StorageError) {
         guard SmallFile.exists(path) else { throw .damaged(file: path, what: "it is missing") }
         cluster = owner.cluster
@@ -253,7 +252,7 @@ extension StoppedCentreFiles.Line.Content {
         case .control(.transferred(let transfer)): return "a record to \(transfer.to) by \(transfer.act.officer)"
         case .control(.bundleEpoch(let epoch)): return "epoch \(epoch.number) of bundles by \(epoch.officer)"
         case .control(.recovered(let recovery)): return "recovery \(recovery.generation) of the centre"
-        case .control(.levelRaised(let raise)): return "the raise to level \(raise.level) by \(raise.software)"
+        case .control(.levelRaised(let raise)): return "the upgrade to release \(raise.level) by \(raise.software)"
         }
     }
 }

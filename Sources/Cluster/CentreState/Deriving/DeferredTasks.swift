@@ -1,6 +1,6 @@
 import Law
 import Records
-package import Storage
+import Storage
 import Wire
 
 /// Work that no receipt waits for. Each task is a row of `due`, before the rows of all days on which a grace ends.
@@ -78,8 +78,7 @@ struct DeferredTasks: ApplyComponent {
 
     /// Deletes the tasks and the scheduled tests of a record that ends.
     func forgetAll(about anchor: Int64) throws {
-        // Voters of release 4 also delete a walk that has reached the record.
-        let kept = apply.level >= .fifth ? DeferredWork.walks.map { "'\($0.rawValue)'" }.joined(separator: ", ") : ""
+        let kept = DeferredWork.walks.map { "'\($0.rawValue)'" }.joined(separator: ", ")
         // The key begins with the day, so this seeks once for each day that has tasks.
         try connection.statement(
             """
@@ -97,8 +96,6 @@ struct DeferredTasks: ApplyComponent {
 
     /// Does the next tasks. Returns the tests that must be judged now.
     func run() throws -> [PendingRuleChecks.Key] {
-        // The tasks of an earlier level are replaced or continued after the raise.
-        guard apply.raised >= .fourth else { return [] }
         var tests: Set<PendingRuleChecks.Key> = []
         for (day, key) in try rows.due(from: DeferredWork.day, to: DeferredWork.day, limit: DeferredWork.taskLimit) {
             // The row is deleted first, because the work can store more tasks of its kind.
@@ -113,7 +110,7 @@ struct DeferredTasks: ApplyComponent {
             case .arrived: try RestrictionPropagation(apply: apply).noteArrived()
             case .records: try apply.derivation.derive(from: key.anchor, key.path)
             case .findings: tests.formUnion(try apply.derivation.judge(from: key.anchor, key.path))
-            case .stale: try apply.inPlaceDerivation.step()
+            case .stale: tests.formUnion(try apply.inPlaceDerivation.step())
             case .staleFindings: tests.formUnion(try apply.inPlaceDerivation.judge())
             case .replaced: try apply.derivation.deleteReplaced()
             case .holders:
@@ -130,52 +127,6 @@ struct DeferredTasks: ApplyComponent {
             }
         }
         return tests.sorted()
-    }
-}
-
-extension CentreStore {
-    /// True while the tables have the persons of a release below 4, so that national queries are refused.
-    package func isDerivingPersons() throws(StorageError) -> Bool {
-        try file.read { try !PersonLinkingState.areInForce($0) }
-    }
-
-    /// Returns how far the derivation by new rules is, in percent; nil if there is none. If a raise also changes who is
-    /// who, the first half is for the persons.
-    ///
-    /// Records are derived in the order of their addresses, so the next one shows the progress without a count.
-    package func derivedPercent() throws(StorageError) -> UInt64? {
-        try file.read { connection in
-            let waiting = try connection.statement(
-                "SELECT code, COUNT(*), MIN(record) FROM due WHERE day = ? AND code IN (?, ?, ?, ?, ?) GROUP BY code")
-            waiting.bind(
-                Int64(DeferredWork.day.number), DeferredWork.accounts.rawValue, DeferredWork.moved.rawValue,
-                DeferredWork.records.rawValue, DeferredWork.persons.rawValue, DeferredWork.answers.rawValue)
-            defer { waiting.reset() }
-            var (single, next): (Int64, LogAddress?) = (0, nil)
-            var isOfPersons = false
-            while try waiting.next() {
-                switch DeferredWork(rawValue: waiting.text(0)) {
-                case .accounts, .moved: single += waiting.integer(1)
-                case .answers: return 50
-                case let work:
-                    next = LogAddress(packed: waiting.integer(2))
-                    isOfPersons = work == .persons
-                }
-            }
-            if next == nil, let percent = try InPlaceDerivation.percent(connection) { return percent }
-            guard single > 0 || next != nil else { return try PersonLinkingState.areInForce(connection) ? nil : 0 }
-            let entries = try connection.statement(
-                """
-                SELECT SUM(last), SUM(CASE WHEN number < ?1 THEN last WHEN number = ?1 THEN ?2 ELSE 0 END)
-                FROM author
-                """)
-            entries.bind(next.map { Int64($0.author.number) } ?? .max, next.map { max(0, Int64($0.index) - 1) } ?? 0)
-            defer { entries.reset() }
-            guard try entries.next(), entries.integer(0) > 0 else { return 0 }
-            let done = UInt64(min(99, max(0, entries.integer(1) - single) * 100 / entries.integer(0)))
-            guard try PersonLinkingState(readingFrom: connection) == .deriving else { return done }
-            return done / 2 + (isOfPersons ? 0 : 50)
-        }
     }
 }
 

@@ -3,24 +3,21 @@ import Records
 import StoreBase
 import Wire
 
-/// Editions by which voters decide. Below level 5, voters of earlier releases use the last edition for everything, and
-/// all voters must derive the same rows.
+/// Editions by which voters decide.
 extension CentreLaw {
-    private var usesLastEdition: Bool { nation.level < .fifth }
-
     /// Returns the edition whose rules for the whole nation hold on a day.
     func edition(decidingOn day: Day) -> Edition {
-        usesLastEdition ? catalogue.newest : catalogue.edition(on: day)
+        catalogue.edition(on: day)
     }
 
     /// Looks something up as `Catalogue.find` does.
     func find<Value>(on day: Day, _ lookup: (Edition) -> Value?) -> Value? {
-        usesLastEdition ? lookup(catalogue.newest) : catalogue.find(on: day, lookup)
+        catalogue.find(on: day, lookup)
     }
 
     /// Returns the kind by which voters read a stored record.
     func kind(of record: CentreReading.Record) -> CardKind? {
-        usesLastEdition ? catalogue.newest.kind(record.kind) : record.kind(in: catalogue)
+        record.kind(in: catalogue)
     }
 }
 

@@ -24,13 +24,13 @@ struct CentreLaw: Sendable {
     /// Codes of the rules whose findings answers show beside account entries.
     private(set) var shownBeside: Set<String>
     let contradictions: ContradictionRules
-    /// Card kinds whose tests read the whereabouts of a person; none below level 5.
+    /// Card kinds whose tests read the whereabouts of a person.
     private(set) var searchKinds: Set<String>
     /// Codes of all rules that have national tests.
     private(set) var testedCodes: Set<String>
     /// Tests that ask whom a card means in its matter, by account type.
     private(set) var meaningTests: [String: [NationalTest]] = [:]
-    /// Code of the rule about decisions that can mean several persons; nil below level 5.
+    /// Code of the rule about decisions that can mean several persons.
     private(set) var unclearCode: String?
     /// Account types whose entries about persons belong to the number of a case, ascending.
     private(set) var caseTypes: [String]
@@ -51,7 +51,7 @@ struct CentreLaw: Sendable {
         var domains: [String] = []
         /// Domains by which others name the cards that those of the kind name.
         var domainsOfNamed: [String] = []
-        /// Places in `domains` of opening cards whose steps rest on cards of the kind; none below level 5.
+        /// Places in `domains` of opening cards whose steps rest on cards of the kind.
         var domainsOfResting: [Int] = []
     }
 
@@ -61,11 +61,9 @@ struct CentreLaw: Sendable {
         var path: String
     }
 
-    /// Number that changes with the editions, their texts and the earlier registers. Batches prepared under
-    /// another number are prepared again.
-    var editions: Int {
-        nation.senders.earlierRegisters << 32 + nation.enacted.count << 8 + Int(nation.level.number)
-    }
+    /// Number that changes with the editions and the earlier registers. Batches prepared under another number are
+    /// prepared again.
+    var editions: Int { nation.senders.earlierRegisters << 32 + nation.enacted.count }
 
     init(_ nation: NationLaw, persons: PersonLinkingState) {
         self.nation = nation
@@ -75,7 +73,7 @@ struct CentreLaw: Sendable {
         let convictions = catalogue.allAccountTypes.filter { !$0.convicted.isEmpty }
         convictedStates = Dictionary(convictions.map { ($0.code, $0.convicted) }) { $0.union($1) }
         rules = AccountRules(catalogue: catalogue)
-        tables = Self.tables(of: catalogue, at: nation.level)
+        tables = Dictionary(uniqueKeysWithValues: FactTable.all(of: catalogue).map { ($0.kind, $0) })
         plans = KindLookup.all(of: catalogue)
         askedOfOthers = catalogue.editions.reduce(into: [:]) { asked, edition in
             asked.merge(edition.askedOfOthers) { $0.union($1) }
@@ -110,12 +108,6 @@ struct CentreLaw: Sendable {
             for type in test.meant?.types ?? [] { meaningTests[type, default: []].append(test) }
         }
     }
-
-    /// True if an event counts only from its day. Voters below level 7 count it when its card arrives.
-    var awaitsDates: Bool { catalogue.level >= 7 }
-
-    /// True if a decision also reaches the person whom it means in its matter. Voters below level 5 do not do that.
-    var reachesMeantPersons: Bool { catalogue.level >= 5 }
 
     private static func lasting(_ tests: [NationalTest]) -> [String: [String: [TestName]]] {
         var lasting: [String: [String: [TestName]]] = [:]
@@ -155,10 +147,6 @@ struct CentreLaw: Sendable {
         return references
     }
 
-    private static func tables(of catalogue: Catalogue, at level: Level) -> [String: FactTable] {
-        Dictionary(uniqueKeysWithValues: FactTable.all(of: catalogue, at: level).map { ($0.kind, $0) })
-    }
-
     /// Returns the edition whose rules judge a card: that of the card's own day, or the edition by which its territory
     /// checked the card, if that is later.
     func edition(judging kind: CardKind, on day: Day, after known: Edition) -> Edition {
@@ -171,13 +159,6 @@ struct CentreLaw: Sendable {
         let isOther = nation.enacted.count != self.nation.enacted.count
         self.nation = nation
         guard isOther else { return }
-        self = CentreLaw(nation, persons: persons)
-    }
-
-    /// Puts the texts of a new level in force.
-    mutating func raise(to level: Level) {
-        guard level > nation.level else { return }
-        nation.raise(to: level)
         self = CentreLaw(nation, persons: persons)
     }
 }

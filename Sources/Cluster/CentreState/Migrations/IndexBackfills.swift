@@ -11,7 +11,9 @@ extension AuditIndex {
 
     func begin() throws {
         try connection.execute(Self.tables)
-        try backfill()
+        // A migration must not decrypt, because the keyrings of voters can differ at a start.
+        guard try connection.holds("SELECT 1 FROM journal") else { return apply.counters.set(Self.progress, .max) }
+        try apply.deferredTasks.put(off: .audit, on: 0)
     }
 
     /// Indexes the next stored entries, and schedules the rest.

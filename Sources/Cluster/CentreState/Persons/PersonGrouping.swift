@@ -71,7 +71,7 @@ struct PersonGrouping: ApplyComponent {
             try apply.records(of: subject, limit: 2, in: set).contains { $0 != anchor }
         }
         // The card of a subject that leaves a person can have caused events and findings of the other cards.
-        let hasLeft = apply.level >= .seventh && former.contains { $0.key != $0.value }
+        let hasLeft = former.contains { $0.key != $0.value }
         guard !moved.isEmpty || hasLeft else { return }
         let written = statements.sets
         statements.sets = try apply.writtenSets()

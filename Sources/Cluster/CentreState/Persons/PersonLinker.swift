@@ -28,7 +28,7 @@ struct PersonLinker: ApplyComponent {
     ///
     /// - Parameters:
     ///   - previous: the record before the entry; nil for a new one.
-    ///   - former: subjects from before level 4. The first subject with the same cards keeps the number.
+    ///   - former: subjects that a `PersonDerivation` replaces. The first subject with the same cards keeps the number.
     @discardableResult
     func link(
         _ record: DescribedRecord, previous: DescribedRecord?, by cause: Cause,
@@ -44,7 +44,7 @@ struct PersonLinker: ApplyComponent {
         }
         /// Moves the subjects of destroyed persons with their elements, because the slots of a list are positions.
         func heldAfterMoves() throws -> [UInt16: SubjectNumber] {
-            guard apply.raised >= .fifth, !record.closedSlots.isEmpty, let first = record.kind.firstSlotOfList,
+            guard !record.closedSlots.isEmpty, let first = record.kind.firstSlotOfList,
                 let list = record.kind.fields.map(\.number).first(where: record.kind.isListOfPersons)
             else { return held }
             func element(_ slot: UInt16, of version: DescribedRecord?) -> Value? {
@@ -134,7 +134,7 @@ struct PersonLinker: ApplyComponent {
         for (before, now) in previous.places(in: record).sorted(by: { $0.key < $1.key }) {
             guard let former = held[before], let subject = subjects[now], former != subject else { continue }
             // Destroyed persons keep their subjects, and `places` cannot tell them apart.
-            if apply.raised >= .fifth, record.closedSlots.contains(now) { continue }
+            if record.closedSlots.contains(now) { continue }
             changed.formUnion(try answers.keep(about: former, for: subject, by: cause))
         }
         return changed.sorted()
@@ -171,10 +171,9 @@ struct PersonLinker: ApplyComponent {
         }
     }
 
-    /// Stores the names as in the identity documents, from level 5 on. Each is a subject that no card describes. So the
-    /// index finds it, and it joins nobody.
+    /// Stores the names as in the identity documents. Each is a subject that no card describes. So the index finds it,
+    /// and it joins nobody.
     func noteDocumentNames(of record: DescribedRecord, anchor: Int64, isFirst: Bool = false) throws {
-        guard apply.raised >= .fifth else { return }
         if !isFirst { try connection.statement("DELETE FROM document_name WHERE record = ?").run(anchor) }
         for party in record.parties where !record.closedSlots.contains(party.slot) {
             guard let name = party.stated?.documentName else { continue }
@@ -214,7 +213,7 @@ struct PersonLinker: ApplyComponent {
         }
         // A person whose data are destroyed keeps the subject.
         if let held { return held }
-        // Level 3 gave a destroyed person one number for all cards. Nothing else tells that they are about one person.
+        // Only the former number shows that the cards of a destroyed person are about one person.
         let name = former.map { "level 3|\($0.number)" } ?? "\(anchor)|\(party.slot)"
         let core = store.blind.token("nameless subject", name)
         if former != nil {
@@ -229,7 +228,7 @@ struct PersonLinker: ApplyComponent {
     private func ofOwnCase(
         _ stated: StatedSubject, _ shared: SubjectNumber, _ record: DescribedRecord, held: SubjectNumber?
     ) throws -> StatedSubject? {
-        guard apply.raised >= .fifth, law.persons == .present, let said = stated.said, said.numberKeys.isEmpty,
+        guard law.persons == .present, let said = stated.said, said.numberKeys.isEmpty,
             !record.claims.isEmpty || held != nil, let known = try rows.known(shared), !known.same.isEmpty
         else { return nil }
         let number = record.kind.field(role: .caseNumber).flatMap { record.values.text($0.number) }

@@ -1,9 +1,9 @@
 import Accounts
-import Storage
+package import Storage
 
 /// Progress of a store in linking cards to persons. The state is stored in the counter `persons`.
 enum PersonLinkingState: Int64, Sendable {
-    /// Nothing was applied since the store was created, or since a release below 4 wrote it.
+    /// The store has no persons, and is not migrated yet.
     case former
     /// The persons of all cards are being derived (`PersonDerivation`). Nothing that rests on persons is answered.
     case deriving
@@ -27,7 +27,7 @@ enum PersonLinkingState: Int64, Sendable {
 }
 
 extension DatabaseFile {
-    /// Reads persons, accounts or facts. Throws while the tables have those of a release below 4.
+    /// Reads persons, accounts or facts. Throws during a `PersonDerivation`.
     func readDerived<Result>(_ body: (Connection) throws -> Result) throws(StorageError) -> Result {
         try read { connection in
             guard try PersonLinkingState.areInForce(connection) else { throw StorageError.derivingPersons }
@@ -110,8 +110,8 @@ struct PersonNumbers {
 extension PersonNumbers {
     /// Returns the subject that a number names today; nil if it never named one.
     ///
-    /// A subject without cards gives way to the one that its corrected card describes now. A number from before level 4
-    /// can have lost all its cards to others.
+    /// A subject without cards gives way to the one that its corrected card describes now. A number from before a
+    /// `PersonDerivation` can have lost all its cards to others.
     static func present(
         _ number: SubjectNumber, _ connection: Connection, in set: TableSet = .present
     ) throws -> SubjectNumber? {
@@ -177,6 +177,11 @@ final class KnownPersons {
 }
 
 extension CentreStore {
+    /// True during a `PersonDerivation`, so that national queries are refused.
+    package func isDerivingPersons() throws(StorageError) -> Bool {
+        try file.read { try !PersonLinkingState.areInForce($0) }
+    }
+
     /// Tells who is one person in the state that a connection reads.
     func persons(_ connection: Connection) throws -> PersonNumbers {
         guard try PersonLinkingState.areInForce(connection) else { throw StorageError.derivingPersons }

@@ -4,7 +4,7 @@ import StoreBase
 import Synchronization
 import Vault
 
-/// Statement of a card about who a party is, in the hashed form that the store keeps (level 4). A class, because cards
+/// Statement of a card about who a party is, in the hashed form that the store keeps. A class, because cards
 /// of a batch often share a statement, and each copy of a struct would have to count its many references.
 final class StatedSubject: Sendable {
     /// Equal for all cards that say the same. They have one subject.

@@ -4,7 +4,7 @@ import Storage
 import StoreBase
 import Vault
 
-/// Data that the store keeps of each subject from level 4 on, as `PersonFinder` reads it.
+/// Data that the store keeps of each subject, as `PersonFinder` reads it.
 struct SubjectRows: SubjectSource {
     let connection: Connection
     /// Set of the tables with the subjects.

@@ -39,7 +39,7 @@ extension CentreSchema {
         CREATE INDEX conflict_of_record ON conflict(record);
         """
 
-    /// Persons from level 4 on (`PersonLinkingState`). `subject`: all cards that say the same about who somebody is.
+    /// Persons (`PersonLinkingState`). `subject`: all cards that say the same about who somebody is.
     /// `core` is the keyed hash of what they say, `person` the least subject of the same person, `matter` the one that
     /// has destroyed the data, and `death` is 1 if somebody with whom the subject is compared has died. `link.event`:
     /// day of the card's event; NULL for a cancelled card. `said`: hashed facts (`StatedIdentity`). `answer`: decisions
@@ -47,8 +47,8 @@ extension CentreSchema {
     /// asked. `parted`: persons on cards who are somebody else than the card says. `at` is the act, or 0 if the card
     /// was about the same person before a correction, and `number` the last confirmed number before the act.
     /// `replaced_person`: who is in a slot since the correction at `place`, if corrections have put somebody else there
-    /// (`SlotHistory`). `earlier`: numbers that the cards of a subject had before level 4. `divided_person`: persons of
-    /// that time whose cards belong to several persons now.
+    /// (`SlotHistory`). `earlier`: numbers that the cards of a subject had before a `PersonDerivation`.
+    /// `divided_person`: persons of that time whose cards belong to several persons now.
     static let persons = """
         ALTER TABLE subject ADD COLUMN person INTEGER;
         ALTER TABLE subject ADD COLUMN core BLOB;
@@ -84,8 +84,9 @@ extension CentreSchema {
 
     /// Later cards of blocked and destroyed persons (`RestrictionPropagation`). `restricted_person`: subjects whose
     /// data a matter has closed; 0 for persons who are not recognised. `late_card`: persons on cards that arrived
-    /// later, with that matter, and with the one that hides the card. Cards that arrive or are corrected during a raise
-    /// wait there with the last matter before them: their subject is minus the number of the record's entries before.
+    /// later, with that matter, and with the one that hides the card. Cards that arrive or are corrected during a
+    /// `PersonDerivation` wait there with the last matter before them: their subject is minus the number of the
+    /// record's entries before.
     static let lateCards = """
         CREATE TABLE restricted_person(
             subject INTEGER NOT NULL, matter INTEGER NOT NULL, PRIMARY KEY(subject, matter)) WITHOUT ROWID;
@@ -95,7 +96,7 @@ extension CentreSchema {
         CREATE INDEX late_card_waiting ON late_card(record) WHERE block IS NULL;
         """
 
-    /// The subject under which searches find the name that a card states as in the identity document (level 5).
+    /// The subject under which searches find the name that a card states as in the identity document.
     static let documentNames = """
         CREATE TABLE document_name(
             record INTEGER NOT NULL, slot INTEGER NOT NULL, subject INTEGER NOT NULL,

@@ -16,6 +16,7 @@ package enum CentreSchema {
             log, nation, derived, judging, members, acts, decided, recovered, bundles, reseated, bodies, former,
             gathered, caps, parted, levels, certified, courtActs, proceedings, closures, tree, returned, confirmations,
             renumbered, formerNumbers, sharedIDs, walked, changes, persons, lateCards, documentNames,
+            upgrades,
         ])
 
     /// Authors with their logs. Also the log and state of Raft, which `parted` moves to another file.
@@ -134,7 +135,7 @@ package enum CentreSchema {
 }
 
 extension CentreSchema {
-    /// Checksum of each row of the Raft log; rows of older programs have none. `recovery`: recoveries of the centre
+    /// Checksum of each row of the Raft log; stored rows can lack it. `recovery`: recoveries of the centre
     /// from the store of one node, with the node's new number and the address of the entry.
     private static let recovered = """
         ALTER TABLE raft_log ADD COLUMN sum INTEGER;
@@ -171,17 +172,6 @@ extension CentreSchema {
         CREATE TABLE bundle_epoch(
             number INTEGER PRIMARY KEY, key BLOB NOT NULL, open_from INTEGER NOT NULL, at INTEGER NOT NULL);
         """
-
-    /// Indexes for searches of the journal by time, which then need not read the table, for messages of the outbox, for
-    /// open findings and for similar records. They are created at each opening and are no step, so that a node of an
-    /// earlier release can still open a copy of the file.
-    static let laterIndexes = [
-        "CREATE INDEX IF NOT EXISTS journal_of_time ON journal(stamp, action, officer)",
-        "CREATE INDEX IF NOT EXISTS journal_of_outbox ON journal(at) WHERE \(CentreOutbox.isMessage)",
-        // Without the column `withdrawn`, a count of open findings would look up each of them in the table.
-        "CREATE INDEX IF NOT EXISTS finding_open ON finding(raised, withdrawn) WHERE withdrawn IS NULL",
-        "CREATE INDEX IF NOT EXISTS candidate_of_likeness ON candidate(likeness DESC)",
-    ]
 
     /// Limits of the data on a territory's line.
     private static let caps = """
@@ -250,8 +240,7 @@ extension CentreSchema {
 }
 
 extension CentreSchema {
-    /// Raises of the group's level: the new level, the leader's program, and the address of the entry. Without a row
-    /// the group was never raised.
+    /// Upgrades of the group: the new release, the leader's program, and the address of the entry.
     private static let levels = """
         CREATE TABLE level(number INTEGER PRIMARY KEY, software TEXT NOT NULL, at INTEGER NOT NULL);
         """
@@ -313,8 +302,8 @@ extension CentreSchema {
             tab TEXT NOT NULL, k1, k2, k3, k4, k5, k6);
         """
 
-    /// Account entries that the last derivation by new rules has changed (`Derivation`): as they were if `is_former` is
-    /// 1, and as they became.
+    /// Account entries that the last derivation by new rules has changed: as they were if `is_former` is 1, and as
+    /// they became.
     private static let changes = """
         CREATE TABLE changed_account(
             type TEXT NOT NULL, scope TEXT NOT NULL, subject INTEGER NOT NULL, is_former INTEGER NOT NULL,
@@ -323,8 +312,28 @@ extension CentreSchema {
             conflict INTEGER NOT NULL, PRIMARY KEY(type, scope, subject, is_former)) WITHOUT ROWID;
         """
 
-    /// Day of the court act in an account event. Events of release 0.1.0 have none.
+    /// Day of the court act in an account event. Stored events can lack it.
     private static let courtActs = """
         ALTER TABLE account_event ADD COLUMN act INTEGER;
+        """
+
+    /// `upgrade`: the row of `StoredUpgrade`. `rejected_batch`: see `RejectedBatches`. `zero_report`: see
+    /// `ZeroReportRows`. The indexes serve searches of the journal by time, which then need not read the table,
+    /// messages of the outbox, open findings and similar records. Without the column `withdrawn`, a count of open
+    /// findings would look up each of them in the table. A store can have all of these but `upgrade` already.
+    private static let upgrades = """
+        CREATE TABLE upgrade(
+            id INTEGER PRIMARY KEY CHECK(id = 1), level INTEGER NOT NULL, group_level INTEGER NOT NULL,
+            upgraded_after INTEGER, state TEXT NOT NULL, is_adopted INTEGER NOT NULL);
+        CREATE TABLE IF NOT EXISTS rejected_batch(
+            batch INTEGER PRIMARY KEY, rejection INTEGER NOT NULL, author INTEGER NOT NULL,
+            first INTEGER NOT NULL, last INTEGER NOT NULL, reason TEXT NOT NULL);
+        CREATE TABLE IF NOT EXISTS zero_report(
+            day INTEGER NOT NULL, record INTEGER NOT NULL, sender TEXT NOT NULL, is_late INTEGER NOT NULL,
+            PRIMARY KEY(day, record)) WITHOUT ROWID;
+        CREATE INDEX IF NOT EXISTS journal_of_time ON journal(stamp, action, officer);
+        CREATE INDEX IF NOT EXISTS journal_of_outbox ON journal(at) WHERE \(CentreOutbox.isMessage);
+        CREATE INDEX IF NOT EXISTS finding_open ON finding(raised, withdrawn) WHERE withdrawn IS NULL;
+        CREATE INDEX IF NOT EXISTS candidate_of_likeness ON candidate(likeness DESC);
         """
 }

@@ -83,7 +83,7 @@ struct CentreCounters {
     static let persons = "persons"
     /// Name of the counter with the leader's clock when the numbers of persons changed.
     static let personsSince = "persons since"
-    /// Name of the counter that is 1 until the acts from before level 4 are read (`RestrictionPropagation`).
+    /// Name of the counter that is 1 until the acts from before a `PersonDerivation` are read.
     static let unreadActs = "unread acts"
     /// Name of the counter with the leader's clock when the accounts of new rules replaced the others.
     static let rulesSince = "rules since"

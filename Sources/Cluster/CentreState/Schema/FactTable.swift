@@ -1,6 +1,5 @@
 package import Law
 import Storage
-import Wire
 
 /// Fact table of a card kind. The catalogue defines its columns.
 package struct FactTable: Sendable {
@@ -27,7 +26,7 @@ package struct FactTable: Sendable {
     /// then by day, so a list in record order seeks once in each span.
     static let spanBits = 14
 
-    private init(kind: String, catalogue: Catalogue, level: Level) {
+    private init(kind: String, catalogue: Catalogue) {
         let editions = catalogue.editions.compactMap { $0.kind(kind) }
         var starts: Set<String> = []
         for edition in catalogue.editions {
@@ -38,7 +37,7 @@ package struct FactTable: Sendable {
         }
         termColumns = starts.sorted()
         self.kind = kind
-        name = SchemaNames.table(of: kind, at: level)
+        name = SchemaNames.table(of: kind)
         feedName = SchemaNames.readableTable(of: kind)
         var slots: Set<UInt16> = []
         var columns: [FactColumn] = []
@@ -62,12 +61,12 @@ package struct FactTable: Sendable {
         comparison = "SELECT (\(names.joined(separator: ", "))) IS (\(marks)) FROM \(name) WHERE record = ?1"
     }
 
-    static func all(of catalogue: Catalogue, at level: Level) -> [FactTable] {
+    static func all(of catalogue: Catalogue) -> [FactTable] {
         var codes: [String] = []
         for edition in catalogue.editions {
             for kind in edition.kinds where !codes.contains(kind.code) { codes.append(kind.code) }
         }
-        return codes.map { FactTable(kind: $0, catalogue: catalogue, level: level) }
+        return codes.map { FactTable(kind: $0, catalogue: catalogue) }
     }
 
     /// Returns the position of a fact column among those of all editions; nil if the table does not have it.
@@ -144,17 +143,6 @@ package struct FactTable: Sendable {
         try makeIndexes(of: set.name(name), in: connection)
     }
 
-    /// Deletes the indexes of dates by which earlier releases selected the cards of a form. Each one slows down every
-    /// new card. Voters compare rows only, and those releases create a missing index at their start.
-    static func dropIndexesOfDates(in connection: Connection) throws {
-        let names = try connection.texts(
-            """
-            SELECT name FROM sqlite_schema WHERE type = 'index' AND sql GLOB '*("f_*") WHERE "f_*" IS NOT NULL'
-            """)
-        connection.endReads()
-        for name in names { try connection.execute("DROP INDEX \(SQLText.name(name))") }
-    }
-
     private func makeIndexes(of table: String, in connection: Connection) throws {
         var have: Set<String> = []
         let known = try connection.statement(
@@ -193,42 +181,6 @@ package struct FactTable: Sendable {
             CREATE TABLE \(pastName)(record INTEGER NOT NULL, until INTEGER NOT NULL, number INTEGER,
                 \((common + others).joined(separator: ", ")), PRIMARY KEY(record, until)) WITHOUT ROWID
             """)
-    }
-
-    // MARK: Raise of the level
-
-    /// Moves the rows of all kinds whose table has another name at the new level. Call it before the tables of that
-    /// level are made, because an index of a former table can have the name of a new table.
-    ///
-    /// - Parameter tables: tables of the level before, by kind.
-    static func rename(_ tables: [String: FactTable], for level: Level, in connection: Connection) throws {
-        let names = tables.mapValues { SchemaNames.table(of: $0.kind, at: level) }
-        let moved = tables.values.filter { $0.name != names[$0.kind] }.sorted { $0.kind < $1.kind }
-        for table in moved {
-            for set in TableSet.allCases {
-                try table.moveRows(to: SchemaNames.table(of: table.kind, at: level), in: set, connection)
-            }
-        }
-        connection.endReads()
-        for former in Set(moved.map(\.name)).subtracting(names.values).sorted() {
-            for left in TableSet.allCases.map({ $0.name(former) }) + [ShadowTables.replaced + former] {
-                try connection.execute("DROP TABLE IF EXISTS \(left)")
-            }
-        }
-    }
-
-    /// Moves the rows of this kind only: below level 5, `DS-1` and `ds-1` share a table.
-    private func moveRows(to table: String, in set: TableSet, _ connection: Connection) throws {
-        let (former, new) = (set.name(name), set.name(table))
-        guard try connection.holds("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?", former) else {
-            return
-        }
-        try create(as: new, in: connection)
-        let columns = wanted.map { SQLText.name($0.name) }.joined(separator: ", ")
-        let isOwn = "(SELECT kind FROM record WHERE at = \(former).record) = ?"
-        try connection.statement("INSERT INTO \(new)(\(columns)) SELECT \(columns) FROM \(former) WHERE \(isOwn)")
-            .run(kind)
-        try connection.statement("DELETE FROM \(former) WHERE \(isOwn)").run(kind)
     }
 }
 

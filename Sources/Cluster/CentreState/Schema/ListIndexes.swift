@@ -2,8 +2,8 @@ import Storage
 
 /// Indexes that let a filtered list seek to its rows.
 ///
-/// A node creates the missing ones when it opens its store. They are no schema step: voters compare only rows, and an
-/// earlier release can still open the file. No query names an index, so a read-only store works without them.
+/// A node creates the missing ones when it opens its store. They are no schema step, because a store can have them
+/// under other names. No query names an index, so a read-only store works without them.
 enum ListIndexes {
     private static let all: [(name: String, table: String, text: String)] = [
         ("record_of_territory", "record", "(territory)"),

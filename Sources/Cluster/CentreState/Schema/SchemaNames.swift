@@ -1,11 +1,10 @@
 import Storage
 import Vault
-import Wire
 
 /// Names of the tables and indexes that follow from the law.
 ///
-/// SQLite has one namespace for tables and indexes, and ignores letter case. From level 5 on, each name has one of
-/// these forms, and no text fits two of them:
+/// SQLite has one namespace for tables and indexes, and ignores letter case. Each name has one of these forms, and no
+/// text fits two of them:
 ///
 /// | form | use |
 /// |---|---|
@@ -17,11 +16,11 @@ import Wire
 /// No name begins with the prefix of a `TableSet`. The name of a table depends on its code alone, so an edition never
 /// renames the table of another kind.
 enum SchemaNames {
-    static func table(of kind: String, at level: Level) -> String {
-        level < .fifth || isUsual(kind) ? readableTable(of: kind) : "facts_" + Hex.encode(Array(kind.utf8))
+    static func table(of kind: String) -> String {
+        isUsual(kind) ? readableTable(of: kind) : "facts_" + Hex.encode(Array(kind.utf8))
     }
 
-    /// Returns the name in the feed, and in stores below level 5. Different codes can have the same one.
+    /// Returns the name in the feed. Different codes can have the same one.
     static func readableTable(of kind: String) -> String {
         "fact_" + kind.lowercased().map { $0.isLetter || $0.isNumber ? String($0) : "_" }.joined()
     }

@@ -8,8 +8,7 @@ enum EventOrder {
     private static let columns =
         "type, scope, record, part, effect, state, subject, day, until, year, serial, stamp, cancelled, act"
 
-    /// Writes the events of all sets again, ordered by scope. Voters digest rows in the order of the key
-    /// (`RollingStateDigest`), so all do this at the same entry.
+    /// Writes the events of all sets again, ordered by scope.
     static func sortByScope(in connection: Connection) throws {
         for table in try TableSet.all(in: connection).map({ $0.name("account_event") }) {
             let hasRows = try connection.holds("SELECT 1 FROM \(table)")

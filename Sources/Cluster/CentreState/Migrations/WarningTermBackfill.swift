@@ -48,7 +48,7 @@ package struct WarningTermBackfill {
             guard let record = try CentreReading(store: store, connection: connection).record(anchor),
                 let described = store.describe(record)
             else { continue }
-            terms += described.doubts(by: store.blind, under: store.law.nation)
+            terms += described.doubts(by: store.blind)
                 .map { NodeIndex.Term(token: $0, value: UInt64(anchor)) }
         }
         return (anchors.last, terms)

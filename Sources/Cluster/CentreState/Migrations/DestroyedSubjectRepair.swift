@@ -13,7 +13,7 @@ import Wire
 struct DestroyedSubjectRepair: ApplyComponent {
     let apply: CentreApply
 
-    /// Changes only who is on the cards. The derivation after the raise writes facts and accounts.
+    /// Changes only who is on the cards. The derivation after the migration writes facts and accounts.
     func join() throws {
         let cards = try connection.rows(
             """

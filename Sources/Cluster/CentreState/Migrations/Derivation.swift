@@ -5,8 +5,8 @@ import Storage
 import StoreBase
 import Wire
 
-/// Derives everything again that follows from the stored cards, as voters of release 4 do: at level 4, and for a store
-/// of an earlier level. All later changes of the rules begin an `InPlaceDerivation`.
+/// Derives everything again that follows from the stored cards, for a store of a release before 4. It also finishes the
+/// derivation that release 4 has left in a store. All other changes of the rules need only an `InPlaceDerivation`.
 ///
 /// The new rows go into a second set of tables, while the first one answers. Cards that arrive meanwhile are written
 /// into both. The entry that ends the derivation replaces the first set, and later ones judge all cards again.
@@ -19,41 +19,31 @@ struct Derivation: ApplyComponent {
     static let recordLimit = 100
     /// Replaced rows that one step deletes.
     private static let replacedLimit = 10_000
-    /// Path of the tasks that follow a raise from below level 4.
+    /// Path of the tasks for a store of a release before 4.
     static let ofLevel = "level"
 
     private var tasks: DeferredTasks { apply.deferredTasks }
 
-    /// Begins what a decision needs. The law after it is in force.
-    func follow(_ decision: Decision, since before: NationLaw) throws {
-        if apply.level >= .fifth { return try apply.inPlaceDerivation.begin(since: before) }
-        guard case .editionEnacted(let text) = decision.matter else { return }
-        // Records of these days were derived by the edition before.
-        if text.from <= today || statements.sets.contains(.next) { try begin() }
-    }
-
-    /// Begins what a raise of the level needs. The law of the new level is in force.
-    func followRaise(since before: NationLaw, isFromBelowFour: Bool) throws {
-        if isFromBelowFour { return try begin(Self.ofLevel) }
-        if law.persons != .present {
-            // Nothing answers until the second set does. Only the records that it has already are stale.
-            guard try tasks.waits(.records) else { return try begin(Self.ofLevel) }
-        } else if statements.sets.contains(.next) {
-            _ = try tasks.forget(.records)
-            try ShadowTables(connection: connection).abandon()
-            statements.sets = [.present]
-            try tasks.put(off: .replaced, on: 0)
-        }
-        if before.level < .fifth, law.persons == .present { try DestroyedSubjectRepair(apply: apply).join() }
-        try apply.inPlaceDerivation.begin(since: before)
+    /// Begins, continues or abandons the derivation after the steps of a migration. The `InPlaceDerivation` that
+    /// follows reaches the records that an earlier release has written into the second set.
+    ///
+    /// - Parameter isOfFormerPersons: true for a store of a release before 4.
+    func resume(isOfFormerPersons: Bool) throws {
+        if try isOfFormerPersons || law.persons != .present && !tasks.waits(.records) { return try begin() }
+        guard statements.sets.contains(.next) else { return }
+        // Nothing answers until the second set does.
+        guard law.persons == .present else { return try apply.decisions.makeTables() }
+        _ = try tasks.forget(.records)
+        try ShadowTables(connection: connection).abandon()
+        statements.sets = [.present]
+        try tasks.put(off: .replaced, on: 0)
     }
 
     /// Begins with the first record. A derivation that has not ended begins again, but not that of the persons.
-    private func begin(_ path: String = "") throws {
-        let isOfLevel = try [DeferredWork.records, .findings].map(tasks.forget).contains { $0.contains(Self.ofLevel) }
-        let path = isOfLevel ? Self.ofLevel : path
+    private func begin() throws {
+        for work in [DeferredWork.records, .findings] { _ = try tasks.forget(work) }
         try ChangedAccounts(connection: connection).deleteAll()
-        if try !records(from: 0).isEmpty, try !apply.personDerivation.isRunning() { try beginAccounts(path) }
+        if try !records(from: 0).isEmpty, try !apply.personDerivation.isRunning() { try beginAccounts(Self.ofLevel) }
     }
 
     /// Begins to derive accounts and facts into the next set of tables. The persons of all records are known.

@@ -28,7 +28,7 @@ struct PersonDerivation: ApplyComponent {
             Int64(DeferredWork.day.number), DeferredWork.persons.rawValue, DeferredWork.answers.rawValue)
     }
 
-    /// Begins before the first entry that this program applies to a store. A new store has nothing to derive.
+    /// Begins in the migration of the store. A new store has nothing to derive.
     func begin() throws {
         if try apply.derivation.records(from: 0).isEmpty {
             apply.change(persons: .present)
@@ -50,12 +50,6 @@ struct PersonDerivation: ApplyComponent {
         for party in previous?.parties ?? [] {
             let now = record.parties.first { $0.slot == party.slot }
             if now == nil || now?.stated?.core != party.stated?.core { try delete.run(cause.anchor, Int64(party.slot)) }
-        }
-        guard apply.raised >= .fourth else {
-            // Another voter can have applied this entry with the earlier release, and shown new numbers for its
-            // persons. They must not come to mean others.
-            for _ in record.parties { _ = try apply.counters.next(CentreCounters.subject) }
-            return try apply.subjects(of: cause.anchor)
         }
         return try linker.link(record, previous: previous, by: cause, former: try apply.slots(of: cause.anchor))
     }
@@ -217,7 +211,7 @@ extension SubjectBonds {
 }
 
 extension CentreSubjects {
-    /// Returns pairs of persons whose cards were one person until the group was raised to level 4; at most `limit`. A
+    /// Returns pairs of persons whose cards were one person before the `PersonDerivation`; at most `limit`. A
     /// decision about a pair ends it. Persons about whom an official has decided or given out data come first.
     ///
     /// - Parameter blocked: subjects whose pairs are left out.

@@ -6,7 +6,7 @@ import Vault
 
 /// Adds `repeatedSoundKeys` for the subjects that a release before 6 has indexed.
 ///
-/// Only queries use these keys, and earlier releases ignore them. So they need no feature level.
+/// Only queries use these keys, so each node adds them to its own index when it opens the store.
 struct RepeatedSoundBackfill {
     let store: CentreStore
 
