@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154
-# Fills the stores for `make` with the content that level 5 added. The other scripts here define variables and helpers.
+# Fills the stores for `make` with content that release 5 added. The other scripts here define variables and helpers.
 
 # Succeeds if the response to a command meets a condition of jq.
 shows() { at "$2" "${@:3}" --json | jq -e "$1" >/dev/null; } # CONDITION NODE WORD…
@@ -98,13 +98,12 @@ destroy_parts_of_cards() {
 
 change_local_state() {
     local token
-    say "a suspended officer, a refused card of a program, and a decided level"
+    say "a suspended officer and a refused card of a program"
     at kz-75-1 officer suspend b.deputy "${act[@]}" >&2
     officer program-75 registrar --territory KZ-75
     token=$(at centre-1 officer token program-75 --sender POLICE-75 --to "$(date -u -d '+300 days' +%F)" "${act[@]}" \
         --json | jq -r .token)
     until_true 60 "the refusal of a card" is_refused "$token"
-    at centre-1 cluster config --level "$(at centre-1 node status --json | jq .level)" >&2
 }
 
 is_refused() { # TOKEN
@@ -174,7 +173,7 @@ interrupt_a_derivation() {
     say "a pending derivation"
     at deriving node init --role centre --name deriving --listen "127.0.0.1:$(free_port)" >&2
     start_node deriving
-    await '.level == .highest_level' deriving node status
+    await '.leader != null' deriving cluster status
     token=$(at deriving cluster token --role territory --territory KZ-75)
     at sending node join --token "$token" --name sending >&2
     start_node sending

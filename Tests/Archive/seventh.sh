@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154
-# Fills the stores for `make` with the content that level 7 added. The other scripts here define variables and helpers.
+# Fills the stores for `make` with content that release 7 added. The other scripts here define variables and helpers.
 # Their content already yields the new facts and name keys, and a conflict of whole lists.
 
 register_slips_and_future_dates() {
@@ -30,7 +30,7 @@ connect_resources() {
     at centre-1 resource disconnect LAND "${act[@]}" >&2
 }
 
-ask_the_centre_at_level_7() {
+ask_the_centre_since_release_7() {
     local number
     for number in "${doubtful[@]}"; do ask centre-1 record show "$number" "${why[@]}"; done
     ask centre-1 record history "${doubtful[3]}" "${why[@]}"
@@ -39,7 +39,7 @@ ask_the_centre_at_level_7() {
     ask centre-1 query CR-1 --by articles.code --by articles.part
 }
 
-ask_the_territory_at_level_7() {
+ask_the_territory_since_release_7() {
     ask kz-75-1 query CR-1 --local --by severity
     ask kz-75-1 record search --surname Mukanaliev --name Gabit "${why[@]}"
 }

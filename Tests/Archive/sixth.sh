@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154
-# Fills the stores for `make` with the content that level 6 added. The other scripts here define variables and helpers.
+# Fills the stores for `make` with content that release 6 added. The other scripts here define variables and helpers.
 # Their content already yields the new cipher, indexes, checkpoints, feed changes, and closed seats and offices.
 
 # The centre is reset to an image, and a territory proves the loss. The directory `reset` keeps that state. After the
@@ -147,8 +147,8 @@ reject_a_batch() {
 names_the_rejection() { [[ $(at deriving cluster check --json) == *"sending (KZ-75): planted"* ]]; }
 
 # The queries name fixed periods and no deadlines, so their responses are the same on any day.
-ask_the_centre_at_level_6() {
-    ask_any_node_at_level_6 centre-1
+ask_the_centre_since_release_6() {
+    ask_any_node_since_release_6 centre-1
     ask centre-1 query CR-1 --where territory=KZ-75 --period 2009 --by articles.code --sum damage.tenge
     ask centre-1 query CR-1 --by territory --by severity
     ask centre-1 query CR-2 --persons --by person.sex
@@ -162,8 +162,8 @@ ask_the_centre_at_level_6() {
     ask centre-1 journal show --basis "Order 61"
 }
 
-ask_the_territory_at_level_6() {
-    ask_any_node_at_level_6 kz-75-1
+ask_the_territory_since_release_6() {
+    ask_any_node_since_release_6 kz-75-1
     ask kz-75-1 record unsent
     ask kz-75-1 record search --iin 850707100017 "${why[@]}"
     ask kz-75-1 record search --surname Жақыпов "${why[@]}"
@@ -171,7 +171,7 @@ ask_the_territory_at_level_6() {
     ask kz-75-1 sender list
 }
 
-ask_any_node_at_level_6() { # NODE
+ask_any_node_since_release_6() { # NODE
     local number plate
     for number in "$returned" "${loaded[@]}" "${conflicting[@]}"; do ask "$1" record show "$number" "${why[@]}"; done
     ask "$1" record history "${conflicting[3]}" "${why[@]}"

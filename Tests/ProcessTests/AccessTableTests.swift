@@ -151,12 +151,8 @@ private final class OfficerBench {
             "verb":"add","login":"\(login)","name":"Test","post":"Officer","body":"Office","role":"\(role)",\
             "territory":"KZ-75","from":"\(Today.text(daysAgo: 1))"\(certified)
             """
-        // The group raises its level soon after the start. Earlier levels have no officers.
-        var answer = try decide("/v1/officers", officer)
-        try untilTrue("the centre adds \(login)") {
-            if answer.status != 200 { answer = try decide("/v1/officers", officer) }
-            return answer.status == 200
-        }
+        let answer = try decide("/v1/officers", officer)
+        try #require(answer.status == 200, "\(answer.head)")
         let json = try answer.json
         secrets[login] = (json["password"].text ?? "", json["one_time_secret"].text ?? "")
     }

@@ -77,10 +77,6 @@ extension ProcessTests {
         private static func fill(_ cluster: TestCluster) throws -> [String: String] {
             let centre = cluster.centre
             let desk = try Desk(cluster.join("KZ-39"))
-            try untilTrue("the centre works at its newest level") {
-                let status = try centre.nodeStatus()
-                return status["level"].integer == status["highest_level"].integer
-            }
             let record = try desk.register(desk.card("WN-1"))
             var entry: String?
             try untilTrue("the centre has the search") {

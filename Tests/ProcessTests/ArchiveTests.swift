@@ -6,7 +6,7 @@ extension ProcessTests {
     /// Opens the stores of released programs with the current one (`Tests/Archive/make` writes the archives).
     @Suite(.serialized) struct Archives {
         static let files =
-            ["0.1.0", "2.0.0", "3.0.0", "4.0.0", "5.0.0", "6.0.0"].map { "Tests/Archive/\($0).tar.gz" } + [
+            ["0.1.0", "3.0.0", "4.0.0", "5.0.0", "6.0.0"].map { "Tests/Archive/\($0).tar.gz" } + [
                 "Tests/Archive/7.0.0.tar.xz"
             ]
 
@@ -61,7 +61,7 @@ extension ProcessTests {
             guard FileManager.default.fileExists(atPath: folder) else { return }
             let desk = try Desk(cluster.territories[0])
             for card in try TestFile.lines(folder + "/accepted.ndjson") { _ = try desk.register(card) }
-            // From level 6 on, the archive has a closed load and requires the prefix of an ambiguous article.
+            // The archives of release 6 and later have a closed load, and require the prefix of an ambiguous article.
             for code in ["V299"] + (cluster.level ?? 1 >= 6 ? ["D030", "V010"] : []) {
                 #expect(try desk.refusal(TestFile.bytes(folder + "/refused-\(code).ndjson")) == [code])
             }
@@ -69,17 +69,34 @@ extension ProcessTests {
             #expect(reasons.contains("letter of a body") && reasons.contains("slip of the pen"), "\(reasons)")
         }
 
-        /// The rules by which releases below level 4 derived accounts are gone. Everything else is compared.
-        private static func isWhole(_ seat: Seat, of cluster: StoredCluster) throws {
+        /// Verifies a stopped node, in which every check must pass.
+        private static func isWhole(_ seat: Seat) throws {
             let verified = try seat.run(["node", "verify"])
-            let isExcused = cluster.level ?? 1 < 4 && verified.output.contains("not compared")
+            #expect(verified.status == 0 && !verified.output.contains("DAMAGED"), "\(verified)")
+        }
+
+        /// Verifies a stopped centre whose registers can await a migration or a derivation. All other checks must pass.
+        ///
+        /// - Returns: true if the registers were compared, too.
+        @discardableResult
+        private static func logsAndBlocksAreWhole(_ centre: Seat) throws -> Bool {
+            let verified = try centre.run(["node", "verify"])
+            let rows = verified.output.split(separator: "\n").map { $0.split(separator: /[ ]{2,}/) }
+            func checks(_ verdict: Substring) -> [Substring] {
+                rows.filter { $0.dropFirst().first == verdict }.map { $0[0] }
+            }
+            let (good, skipped) = (checks("good"), checks("not compared"))
             #expect(!verified.output.contains("DAMAGED"), "\(verified)")
-            #expect(verified.status == (isExcused ? 1 : 0), "\(verified)")
+            #expect(Set(good).isSuperset(of: ["raft log", "group", "archive", "blocks"]), "\(verified)")
+            #expect(Set(skipped).isSubset(of: ["accounts", "state", "next entries"]), "\(verified)")
+            #expect(verified.status == (skipped.isEmpty ? 0 : 1), "\(verified)")
+            return good.contains("accounts")
         }
 
         private static func open(_ cluster: StoredCluster) throws {
             let (centre, territories) = (cluster.centre, cluster.territories + cluster.partners)
-            for seat in [centre] + territories { try isWhole(seat, of: cluster) }
+            #expect(try logsAndBlocksAreWhole(centre) != cluster.needsMigration)
+            for seat in territories { try isWhole(seat) }
             try cluster.renewCertificates()
 
             // Each node runs alone first, so that its answers are those of the archive.
@@ -96,12 +113,11 @@ extension ProcessTests {
             // first asks its territories for entries that it may lack. Bundles wait until all have answered.
             let wasMoved = try centre.run(["node", "moved"]).status == 0
             if wasMoved { try RestoreHouse.isTakenForMoved(centre) }
-            if let level = cluster.level {
-                try Self.answersHoldAtBothLevels(cluster, stored: level)
-            } else {
-                try cluster.startCentre()
-                try cluster.answersAreTheSame(at: centre, lacksActs: wasMoved)
-            }
+            try cluster.startCentre()
+            if wasMoved { try personsAwaitATerritory(cluster) }
+            try cluster.answersAreTheSame(at: centre)
+            // This centre refuses queries without a basis.
+            if cluster.level == 4 { #expect(try centre.run(["feed", "analysis"]).errors.contains("needs a basis")) }
             let imported = try centre.run([
                 "bundle", "import", cluster.folder.path("kz-75.bundle"), "--receipt", cluster.folder.path("receipt"),
                 "--json",
@@ -113,14 +129,7 @@ extension ProcessTests {
 
             for (seed, seat) in territories.enumerated() { try registersMore(seat, of: cluster, seed: seed) }
 
-            // Now every node runs the current program.
-            for seat in [centre] + territories {
-                try untilTrue("\(seat.name) works at the newest level") {
-                    let status = try seat.json(["node", "status"])
-                    return status["level"].integer == status["highest_level"].integer
-                        && status["derived_percent"].integer == nil
-                }
-            }
+            try StoredCluster.waitForUpgrade(of: centre)
             try Self.allFormsCanBeCounted(centre)
             try cluster.onlyChangedEntriesAreListed()
             try Self.changesOfTheNationHold(cluster)
@@ -191,48 +200,40 @@ extension ProcessTests {
                 }
             }
             #expect(centre.stop() == 0)
-            try isWhole(centre, of: cluster)
+            try isWhole(centre)
         }
 
         /// No territory connects, so only the stored proof can cause the warning.
         private static func rollbackIsStillKnown(at centre: Seat, of cluster: StoredCluster) throws {
-            // A higher level would start a derivation, during which the accounts cannot be verified.
-            centre.extra = ["--highest-level", "\(try #require(cluster.level))"]
             try cluster.run(["cert", "renew"], at: centre)
             try centre.start()
             try untilTrue("the centre warns of its rollback") {
                 try centre.nodeStatus()["warnings"].list.compactMap(\.text).joined().contains("reset to an older state")
             }
             #expect(centre.stop() == 0)
-            _ = try centre.done(["node", "verify"])
+            try logsAndBlocksAreWhole(centre)
         }
 
-        /// The centre answers as before at the level of the archive, and at the newest level, which can be the same.
-        private static func answersHoldAtBothLevels(_ cluster: StoredCluster, stored level: Int) throws {
-            let centre = cluster.centre
-            centre.extra = ["--highest-level", "\(level)"]
-            // It answers questions about persons as soon as one territory has reported. This one has nothing to send.
-            func waitForReport() throws {
-                try untilTrue("the centre answers questions about persons") {
-                    try centre.run(["account", "list", "--basis", "b", "--purpose", "p"]).status == 0
-                }
-            }
-            try cluster.startCentre()
+        /// A moved centre answers questions about persons as soon as one territory has reported.
+        private static func personsAwaitATerritory(_ cluster: StoredCluster) throws {
+            let question = ["account", "list", "--basis", "b", "--purpose", "p"]
+            let refused = try cluster.centre.run(question)
+            #expect(
+                refused.status == 1 && refused.errors.contains("as soon as one territory has reported"), "\(refused)")
+            // This territory has nothing to send, so the recorded answers still hold.
             try cluster.territories[1].start()
-            try waitForReport()
-            try cluster.answersAreTheSame(at: centre)
-            // This centre refuses looks without a basis, and the jobs of release 4 cannot give one for a feed.
-            if level == 4 { #expect(try centre.done(["feed", "analysis"]).errors.contains("--basis and --purpose")) }
+            try untilTrue("the centre answers questions about persons") { try cluster.centre.run(question).status == 0 }
+        }
+
+        /// The registers of a restored centre can be compared only after its migration and the derivation.
+        private static func restoredCentreIsWhole(_ centre: Seat) throws {
+            if try logsAndBlocksAreWhole(centre) { return }
+            try StoredCluster.configure(centre, "listen", "127.0.0.1:\(try Ports.free())")
+            try StoredCluster.configure(centre, "centre", [String]())
+            try RestoreHouse.isTakenForMoved(centre)
+            try StoredCluster.start(centre: centre)
             #expect(centre.stop() == 0)
-            centre.extra = []
-            try centre.start()
-            try untilTrue("the centre works at its highest level") {
-                let status = try centre.json(["node", "status"])
-                return status["level"].integer == status["highest_level"].integer
-            }
-            try waitForReport()
-            try cluster.answersAreTheSame(at: centre)
-            if level == 4 { #expect(try centre.run(["feed", "analysis"]).errors.contains("needs a basis")) }
+            try isWhole(centre)
         }
 
         /// Proofs and backups of a released program are good. A restored territory continues under a new seat.
@@ -249,11 +250,11 @@ extension ProcessTests {
                 let keys = ["--key", "\(folder)/backup.key", "--keys", "\(folder)/\(node.name).keys"]
                 try cluster.run(["backup", "restore", "\(folder)/\(node.name)"] + keys, at: seat)
                 seat.environment = cluster.clock
-                try isWhole(seat, of: cluster)
                 return seat
             }
-            _ = try restored(cluster.centre)
+            try restoredCentreIsWhole(restored(cluster.centre))
             let seat = try restored(cluster.territories[1])
+            try isWhole(seat)
             seat.extra = cluster.territories[1].extra
             try cluster.centre.start()
             let file = cluster.folder.path("restored.ndjson")

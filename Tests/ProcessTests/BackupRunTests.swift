@@ -65,10 +65,6 @@ extension ProcessTests {
             let file = try house.cluster.generate("KZ-75", count: 60, seed: 9)
             _ = try house.seat.register(file)
             try house.seat.waitForEmptyBacklog()
-            try untilTrue("the centre works at its newest level") {
-                let status = try centre.nodeStatus()
-                return status["level"].integer == status["highest_level"].integer
-            }
             let officers = try ["first", "second"].map { try SecondOfficer.Person($0, "dpo", at: centre) }
             for officer in officers { #expect(try officer.signIn(at: centre) == 0) }
             let numbers = try TestFile.lines(file).compactMap { try Reading($0)["person"]["iin"].text }
@@ -113,8 +109,6 @@ extension ProcessTests {
             let house = try BackupHouse()
             let (centre, seat) = (house.cluster.centre, try house.cluster.join("KZ-39"))
             let desk = try Desk(seat)
-            // The card came with the level from which on territories return documents.
-            try desk.waitForKind("CT-2")
             let (claim, other) = (try desk.open("PD-1"), try desk.open("PD-1"))
             let file = try house.cluster.generate("KZ-39", count: 1, seed: 17, kind: "CR-1")
             _ = try seat.register(file, receipts: file + ".receipts")
@@ -193,11 +187,6 @@ extension ProcessTests {
             try restored.start()
             try untilTrue("the seat is refused: \(lost.log.suffix(2_000))") { lost.log.contains("esep node adopt") }
             lost.stop()
-            // Earlier levels skip no seats.
-            try untilTrue("the centre works at its newest level") {
-                let status = try restored.nodeStatus()
-                return status["level"].integer == status["highest_level"].integer
-            }
 
             let heir = try house.joins("kz-10-2", at: restored)
             _ = try heir.done(["node", "adopt", lost.directory])
@@ -215,10 +204,6 @@ extension ProcessTests {
         func correctionsUnderALostSeatCountAtTheRestoredCentre() throws {
             let house = try BackupHouse()
             let centre = house.cluster.centre
-            try untilTrue("the centre works at its newest level") {
-                let status = try centre.json(["node", "status"])
-                return status["level"].integer == status["highest_level"].integer
-            }
             var numbers: [String] = []
             for seed in [14, 15] {
                 let file = try house.cluster.generate("KZ-75", count: 1, seed: seed, kind: "CR-1")

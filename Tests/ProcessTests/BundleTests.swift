@@ -131,12 +131,7 @@ extension ProcessTests {
                 "officer", "add", "a.serikova", "--name", "Serikova A.", "--post", "registrar", "--body", "Office",
                 "--role", "registrar", "--territory", "KZ-75", "--act", "1", "--basis", "Order 1", "--json",
             ]
-            var added = try cluster.centre.run(officer)
-            // The group raises its level soon after the start. Earlier levels have no officers.
-            try untilTrue("the centre adds the officer") {
-                if added.status != 0 { added = try cluster.centre.run(officer) }
-                return added.status == 0
-            }
+            let added = try cluster.centre.done(officer)
             let password = try #require(try added.json["password"].text)
             func signIn() throws -> Int {
                 let body = #"{"login":"a.serikova","password":"\#(password)"}"#
@@ -156,10 +151,7 @@ extension ProcessTests {
             let seat = try Self.joinWithoutLine(cluster, "KZ-75")
             func authority(_ seat: Seat) throws -> [UInt8] { try TestFile.bytes(seat.directory + "/tls/authority.pem") }
             let before = try authority(seat)
-            // Earlier levels have no such decision.
-            try untilTrue("the operator replaces the authority") {
-                try cluster.centre.run(["centre", "member", "rekey"]).status == 0
-            }
+            _ = try cluster.centre.done(["centre", "member", "rekey"])
             try untilTrue("the centre has the new one") { try authority(cluster.centre) != before }
             let acknowledged = try Self.register(cluster, seat, seed: 6, count: 20)
             // Both nodes restart meanwhile, so a round can fail.

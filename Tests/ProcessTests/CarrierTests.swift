@@ -20,7 +20,6 @@ extension ProcessTests {
             init(hasLine: Bool = true) throws {
                 let house = try BackupHouse()
                 (self.house, stick, first) = (house, Stick(house), house.seat)
-                try untilTrue("level 5") { try house.seat.nodeStatus()["level"].integer ?? 0 >= 5 }
                 let address = "127.0.0.1:\(try Ports.free())"
                 first.stop()
                 _ = try first.done(["node", "address", address])

@@ -7,7 +7,7 @@ import Testing
 extension ProcessTests {
     @Suite(.serialized) struct CentreGroup {
         /// Centre of three voters. It begins with one voter, and one change makes both others voters.
-        final class Group {
+        final class Group: CentreNodes {
             let cluster: TestCluster
             private(set) var nodes: [Seat]
 
@@ -40,56 +40,11 @@ extension ProcessTests {
                 try leader().run(["centre", "member", "promote"] + names).status == 0
             }
 
-            /// Waits until a running node leads, and returns that node.
-            func leader() throws -> Seat {
-                var found: Seat?
-                try untilTrue("a leader") {
-                    for seat in nodes where seat.node?.isRunning ?? false {
-                        guard let name = try? seat.status()["leader"].text,
-                            let leader = nodes.first(where: { $0.name == name }), leader.node?.isRunning ?? false
-                        else { continue }
-                        found = leader
-                        return true
-                    }
-                    return false
-                }
-                return try #require(found)
-            }
-
             /// Returns the role of each member.
             func members() throws -> [String: String] {
                 let lines = try leader().json(["centre", "member", "list"]).list
                 return Dictionary(
                     uniqueKeysWithValues: lines.map { ($0["name"].text ?? "", $0["role"].text ?? "") })
-            }
-
-            /// Ends the members at one applied index, and returns the digest of each one's state.
-            ///
-            /// A leader can append an entry while the members end. They then start again, unless two differ at the same
-            /// index: the start could repair that difference.
-            func digests(of members: [Seat]? = nil) throws -> [String] {
-                let members = members ?? nodes
-                for _ in 0..<5 {
-                    // Waiting for each end in turn would give the others time for an election.
-                    for node in members.compactMap(\.node) where node.isRunning { kill(node.id, SIGKILL) }
-                    for seat in members { seat.kill() }
-                    let states = try members.map { seat in
-                        let state = try seat.json(["node", "verify"]).list.first { $0["check"].text == "state" }
-                        return try #require(state?["finding"].text)
-                    }
-                    let indexes = Set(states.map { $0.prefix { $0 != "," } })
-                    if indexes.count == 1 || Set(states).count > indexes.count { return states }
-                    for seat in members { try seat.start() }
-                    try settle(members)
-                }
-                throw Child.Failure(description: "the members never ended at one applied index")
-            }
-
-            func settle(_ members: [Seat]? = nil) throws {
-                try untilTrue("all have applied the same") {
-                    let applied = try leader().status()["members"].list.map { $0["applied"].integer ?? 0 }
-                    return applied.count == (members ?? nodes).count && Set(applied).count == 1
-                }
             }
         }
 
@@ -245,6 +200,24 @@ extension ProcessTests {
             #expect(unsafe.status == 1 && unsafe.output.contains("NO"), "\(unsafe)")
             _ = try seat.register(try group.cluster.generate("KZ-75", count: 20, seed: 2))
             try seat.waitForEmptyBacklog()
+        }
+
+        @Test func aCheckWaitsUntilTheRestartIsSafeOrTheTimeIsOver() throws {
+            let group = try Group()
+            let leader = try group.leader()
+            let away = try #require(group.nodes.first { $0 !== leader })
+            let check = ["cluster", "check", "--node", leader.name, "--wait"]
+            away.stop()
+            try untilTrue("the leader misses the voter") { try leader.run(check.dropLast()).status == 1 }
+            let late = try leader.run(check + ["1s"])
+            #expect(late.status == 1 && late.errors.contains("waiting: \(leader.name): without it"), "\(late)")
+            let wrong = try leader.run(["cluster", "check", "--node", "centre-9", "--wait", "10m"])
+            #expect(wrong.status == 1 && !wrong.errors.contains("waiting"), "\(wrong)")
+            // The command also waits for the node that it asks.
+            let waiting = try Program.start(check + ["2m", "--data", away.directory])
+            try away.start()
+            let safe = try waiting.finish()
+            #expect(safe.status == 0, "\(safe)")
         }
 
         static func cutOften(_ seat: Seat) throws {

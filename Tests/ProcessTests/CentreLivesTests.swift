@@ -129,7 +129,7 @@ extension ProcessTests {
             let centre = cluster.centre
             let marks = ["place", "raft/place"].map { centre.directory + "/" + $0 }
             centre.stop()
-            // Earlier programs wrote no marks. Such a directory starts even if it was copied.
+            // A stored directory can lack the marks. It starts even if it was copied.
             for mark in marks { try FileManager.default.removeItem(atPath: mark) }
             try putBack(centre)
             try centre.start()

@@ -11,7 +11,6 @@ extension ProcessTests {
 
         init() throws {
             let cluster = try TestCluster()
-            try untilTrue("level 6") { try cluster.centre.nodeStatus()["level"].integer ?? 0 >= 6 }
             self.cluster = cluster
         }
 

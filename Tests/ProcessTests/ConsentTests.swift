@@ -13,11 +13,6 @@ extension ProcessTests {
         init() throws {
             cluster = try TestCluster()
             (desk, centre) = (try Desk(cluster.join("KZ-39")), try Desk(cluster.centre))
-            for node in [centre, desk] {
-                try untilTrue("\(node.seat.name) works at level 5") {
-                    try node.seat.run(["catalogue", "show", "PB-2", "--json"]).output.contains("rests_on")
-                }
-            }
         }
 
         private func correct(_ number: String, _ values: String...) throws -> Program.Result {

@@ -11,7 +11,7 @@ struct Desk {
         folder = try TemporaryFolder()
     }
 
-    /// Waits until the node has the card kind. A new cluster gets the cards of later levels after its first election.
+    /// Waits until the node has the card kind of a new edition.
     func waitForKind(_ kind: String) throws {
         try untilTrue("\(seat.name) has the card \(kind)") {
             try seat.run(["catalogue", "show", kind, "--example"]).status == 0

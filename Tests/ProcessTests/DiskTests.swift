@@ -38,7 +38,6 @@ extension ProcessTests {
             #expect(spent >= documents.count, "a number was given before its document was synced")
             #expect(spent <= documents.count * 2, "more than one commit a document")
 
-            // A territory that has never had a line knows only the card kinds of the last release.
             let group = try cluster.generate("KZ-75", count: 2000, seed: 4, kind: "CR-1")
             let start = shim.storeSyncs
             #expect(try seat.register(group)["accepted"].integer == 2000)

@@ -26,13 +26,6 @@ extension ProcessTests {
         init() throws {
             house = try BackupHouse()
             desk = try Desk(house.seat)
-            let seats = [house.cluster.centre, house.seat]
-            try untilTrue("both nodes work at the newest level") {
-                try seats.allSatisfy { seat in
-                    let status = try seat.nodeStatus()
-                    return status["level"].integer == status["highest_level"].integer
-                }
-            }
         }
 
         /// Registers a card about the person, one about somebody else that names the person in sealed data, and the

@@ -9,7 +9,6 @@ extension ProcessTests {
             let cluster = try TestCluster()
             let line = try Line(to: Int(cluster.centreAddress.split(separator: ":")[1]) ?? 0)
             let (desk, far) = (try Desk(cluster.join("KZ-39")), try Desk(cluster.join("KZ-71", peer: line.address)))
-            for one in [desk, far] { try one.waitForKind("IX-1") }
             let asker = try Asker(cluster, at: desk)
             let own = "267100031000017"
             _ = try desk.open("WN-1", ["case_no": own])
@@ -50,7 +49,6 @@ extension ProcessTests {
         @Test func theOfficialOfABodyGetsAListOfItsQuestionsOnce() throws {
             let cluster = try TestCluster()
             let desk = try Desk(cluster.join("KZ-39"))
-            try desk.waitForKind("IX-2")
             let asker = try Asker(cluster, at: desk)
             let user = try desk.open("IX-2")
             _ = try asker.ask(case: "263900031000017")
@@ -78,7 +76,6 @@ extension ProcessTests {
         @Test func noAccountIsShownWhenTwoPersonsCanBeMeant() throws {
             let cluster = try TestCluster()
             let desk = try Desk(cluster.join("KZ-39"))
-            try desk.waitForKind("IX-1")
             let asker = try Asker(cluster, at: desk)
             let own = "263900031000017"
             _ = try desk.open("CR-1", ["case_no": own, "registration_no": own + "-1", "case_user": Asker.name])
@@ -109,11 +106,6 @@ extension ProcessTests {
         @Test func noEntryIsToldWhileAWantedManIsPerhapsTheSame() throws {
             let cluster = try TestCluster()
             let (desk, centre) = (try Desk(cluster.join("KZ-39")), cluster.centre)
-            try desk.waitForKind("IX-1")
-            try untilTrue("the centre works at its newest level") {
-                let status = try centre.nodeStatus()
-                return status["level"].integer == status["highest_level"].integer
-            }
             let asker = try Asker(cluster, at: desk)
             let own = "263900031000017"
             _ = try desk.open("CR-1", ["case_no": own, "registration_no": own + "-1", "case_user": Asker.name])
@@ -151,11 +143,6 @@ extension ProcessTests {
         @Test func onlyPersonsOfAnOpenCaseOfTheAskerAreShown() throws {
             let cluster = try TestCluster()
             let desk = try Desk(cluster.join("KZ-39"))
-            try untilTrue("the centre works at its newest level") {
-                let status = try cluster.centre.nodeStatus()
-                return status["level"].integer == status["highest_level"].integer
-            }
-            try desk.waitForKind("IX-1")
             let asker = try Asker(cluster, at: desk)
             let own = "263900031000017"
             _ = try desk.open("CR-1", ["case_no": own, "registration_no": own + "-1", "case_user": Asker.name])
@@ -209,7 +196,6 @@ extension ProcessTests {
         @Test func aBodyAsksWithoutACaseUnderAJointActThatTwoOfficersHaveGranted() throws {
             let cluster = try TestCluster()
             let desk = try Desk(cluster.join("KZ-39"))
-            try desk.waitForKind("IX-4")
             let centre = cluster.centre
             let officers = try ["first", "second"].map { try SecondOfficer.Person($0, "supervisor", at: centre) }
             for officer in officers { #expect(try officer.signIn(at: centre) == 0) }

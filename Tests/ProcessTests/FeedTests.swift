@@ -10,10 +10,6 @@ extension ProcessTests {
 
         @Test func aDatabaseFollowsAnyNodeOfTheCentreAfterAnInterruption() throws {
             let group = try CentreGroup.Group()
-            try untilTrue("the centre works at its newest level") {
-                let status = try group.leader().nodeStatus()
-                return status["level"].integer == status["highest_level"].integer
-            }
             var files: [String] = []
             for (territory, seed) in [("KZ-10", 31), ("KZ-75", 32)] {
                 let file = try group.cluster.generate(territory, count: 150, seed: seed)

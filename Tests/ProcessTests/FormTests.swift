@@ -40,10 +40,6 @@ extension ProcessTests {
         @Test func aCollectionOfFiledFiguresIsHandedOverOnce() throws {
             let cluster = try TestCluster()
             let (centre, period) = (cluster.centre, Ended.quarter.name)
-            try untilTrue("the centre works at its newest level") {
-                let status = try centre.nodeStatus()
-                return status["level"].integer == status["highest_level"].integer
-            }
             let folder = cluster.folder.path("collections")
             let take = ["collection", "take", "DRUGS", folder, "--period", period]
             let early = try centre.run(take)

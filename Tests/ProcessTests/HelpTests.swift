@@ -51,6 +51,9 @@ extension ProcessTests {
             #expect(closed.status == 0 && closed.output == "", "\(closed)")
         }
 
+        /// Commands and options that only the changelog may name.
+        private static let removed: Set<Substring> = ["downgrade", "--highest-level", "--level", "--coming"]
+
         /// Checks all calls like `esep node init|join --data DIR` in documents, comments and messages.
         @Test func documentsAndMessagesNameCommandsAndOptionsThatExist() throws {
             let program = Known(try Program.run(["--experimental-dump-help"]).json["command"])
@@ -70,6 +73,7 @@ extension ProcessTests {
                     let words = call.0.split(separator: " ")
                     // In code, texts like `esep log` are labels for hashes.
                     if file.hasSuffix(".swift"), program.commands[String(words[0])] == nil { continue }
+                    if file.hasSuffix("/CHANGELOG.md"), words.contains(where: Self.removed.contains) { continue }
                     count += 1
                     if let fault = Self.fault(in: words, of: program) { found.append("\(file): \(fault)") }
                 }

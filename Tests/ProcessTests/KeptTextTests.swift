@@ -12,10 +12,6 @@ extension ProcessTests {
             let centre = cluster.centre
             let line = try Line(to: Int(cluster.centreAddress.split(separator: ":")[1]) ?? 0)
             let desk = try Desk(cluster.join("KZ-39", peer: line.address))
-            try untilTrue("the centre works at its newest level") {
-                let status = try centre.nodeStatus()
-                return status["level"].integer == status["highest_level"].integer
-            }
             let texts = (1...3).map { "Әбдірахманов Қ. пәтері, \($0)-қабат" }
             let cards = try texts.map { try desk.open("WN-1", ["address_text": $0]) }
             try desk.seat.waitForEmptyBacklog()

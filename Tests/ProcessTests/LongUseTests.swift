@@ -57,7 +57,6 @@ extension ProcessTests {
         @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
         func aNewPartnerCatchesUpAlthoughEachConnectionBreaksAfter200Kilobytes() throws {
             let cluster = try TestCluster()
-            try untilTrue("level 5") { try cluster.centre.nodeStatus()["level"].integer ?? 0 >= 5 }
             let port = try Ports.free()
             let first = try cluster.join("KZ-75", starting: false)
             _ = try first.done(["node", "address", "127.0.0.1:\(port)"])

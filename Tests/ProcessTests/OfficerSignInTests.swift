@@ -60,10 +60,6 @@ extension ProcessTests {
 
             /// Adds the registrar `a.serikova`. Returns the password, as soon as the territory knows it.
             func addRegistrar() throws -> String {
-                try untilTrue("the centre works at the newest level") {
-                    let status = try RawHTTP.exchange(socket: cluster.centre.socket, "GET", "/v1/node").json
-                    return status["level"].integer == status["highest_level"].integer
-                }
                 let added = try change(
                     "add", "a.serikova",
                     [

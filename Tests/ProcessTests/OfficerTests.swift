@@ -8,10 +8,6 @@ extension ProcessTests {
         @Test func theNodeKnowsTheOfficerUntilTheSignOut() throws {
             let cluster = try TestCluster()
             let centre = cluster.centre
-            try untilTrue("the centre works at its newest level") {
-                let status = try centre.json(["node", "status"])
-                return status["level"].integer == status["highest_level"].integer
-            }
             let first = try SecondOfficer.Person("b.ospanov", at: centre)
             let second = try SecondOfficer.Person("a.serikova", at: centre)
             for person in [first, second] { #expect(try person.signIn(at: centre) == 0) }
@@ -64,10 +60,6 @@ extension ProcessTests {
         @Test func thePublicSiteIsStillWrittenOnceOfficersAreRequired() throws {
             let cluster = try TestCluster()
             let centre = cluster.centre
-            try untilTrue("the centre works at its newest level") {
-                let status = try centre.json(["node", "status"])
-                return status["level"].integer == status["highest_level"].integer
-            }
             for login in ["b.ospanov", "a.serikova"] { _ = try SecondOfficer.Person(login, at: centre) }
             let act = ["--act", "7", "--basis", "order"]
             _ = try centre.done(["cluster", "config", "--officers", "required"] + act)

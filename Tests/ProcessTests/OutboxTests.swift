@@ -15,7 +15,6 @@ extension ProcessTests {
             init() throws {
                 cluster = try TestCluster()
                 desk = try Desk(cluster.join("KZ-39"))
-                try desk.waitForKind("BR-1")
             }
 
             /// Messages of the outbox as `id state`.
@@ -150,10 +149,6 @@ extension ProcessTests {
         @Test func aPersonLearnsOfTheDestructionAlthoughTheDataAreGone() throws {
             let office = try Office()
             let centre = office.centre
-            try untilTrue("the centre works at its newest level") {
-                let status = try centre.nodeStatus()
-                return status["level"].integer == status["highest_level"].integer
-            }
             let officers = try ["first", "second"].map { try SecondOfficer.Person($0, "dpo", at: centre) }
             for officer in officers { #expect(try officer.signIn(at: centre) == 0) }
             // After the destruction, no account says any more that the case has ended.

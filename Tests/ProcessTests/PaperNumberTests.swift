@@ -10,10 +10,6 @@ extension ProcessTests.Backups {
         let house = try BackupHouse()
         let (centre, seat) = (house.cluster.centre, house.seat)
         try house.registers(10, seed: 21)
-        try untilTrue("the centre works at its newest level") {
-            let status = try centre.nodeStatus()
-            return status["level"].integer == status["highest_level"].integer
-        }
         _ = try house.backUp(centre)
         try house.registers(40, seed: 22)
         try untilTrue("every number is told") { try seat.confirmed().count == 50 }

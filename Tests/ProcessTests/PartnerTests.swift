@@ -79,20 +79,11 @@ extension ProcessTests {
             }
 
             second.stop()
-            let older = Seat(name: "kz-75-3", directory: cluster.folder.path("kz-75-3"))
-            _ = try older.done(["node", "join", "--token", try cluster.token("KZ-75"), "--partner", String(own)])
-            older.extra = ["--highest-level", "4"]
-            try older.start()
-            try awaitFault("partners need level 5", at: older)
-            older.stop()
-
-            // The closed node has no line, so only its partner can tell it.
-            for node in [second, older] {
-                // The centre closes no seat while another node delivers its log.
-                try untilTrue("\(node.name) is closed") {
-                    try cluster.centre.run(["territory", "reseat", "KZ-75", "--node", node.name] + Acts.grounds).status
-                        == 0
-                }
+            // The closed node has no line, so only its partner can tell it. The centre closes no seat while another node
+            // delivers its log.
+            try untilTrue("\(second.name) is closed") {
+                try cluster.centre.run(["territory", "reseat", "KZ-75", "--node", second.name] + Acts.grounds).status
+                    == 0
             }
             try untilTrue("the first node misses no partner") { try first.nodeStatus()["copies"].integer == nil }
             cluster.centre.stop()
@@ -190,7 +181,6 @@ extension ProcessTests {
         func pair(
             in cluster: TestCluster, secondIn directory: String? = nil, secondStartsWith options: [String] = []
         ) throws -> (Seat, Seat) {
-            try untilTrue("level 5") { try cluster.centre.nodeStatus()["level"].integer ?? 0 >= 5 }
             let address = "127.0.0.1:\(try Ports.free())"
             let first = try cluster.join("KZ-75", starting: false)
             _ = try first.done(["node", "address", address])

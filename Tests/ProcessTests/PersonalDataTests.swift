@@ -28,10 +28,6 @@ extension ProcessTests {
                 let file = try group.cluster.generate("KZ-75", count: 60, seed: 26)
                 _ = try seat.register(file)
                 try seat.waitForEmptyBacklog()
-                try untilTrue("the centre works at its newest level") {
-                    let status = try group.leader().nodeStatus()
-                    return status["level"].integer == status["highest_level"].integer
-                }
                 let leader = try group.leader()
                 first = try Person("first", "dpo", at: leader)
                 second = try Person("second", "dpo", at: leader)
@@ -74,10 +70,6 @@ extension ProcessTests {
                 let centre = cluster.centre
                 line = try Line(to: Int(cluster.centreAddress.split(separator: ":")[1]) ?? 0)
                 desk = try Desk(cluster.join("KZ-39", peer: line.address))
-                try untilTrue("the centre works at its newest level") {
-                    let status = try centre.nodeStatus()
-                    return status["level"].integer == status["highest_level"].integer
-                }
                 first = try Person("first", "dpo", at: centre)
                 second = try Person("second", "dpo", at: centre)
                 for person in [first, second] { #expect(try person.signIn(at: centre) == 0) }
@@ -212,8 +204,6 @@ extension ProcessTests {
         @Test func aWithdrawnClaimStopsTheDestruction() throws {
             let office = try SmallOffice()
             let (desk, centre) = (office.desk, office.centre)
-            // The card came with the same level as this step.
-            try desk.waitForKind("CT-2")
             let (claim, card) = (try desk.open("PD-1", ["asks": "DESTROY"]), try desk.open("CR-2"))
             for number in [claim, card] { try office.wait(for: number) }
             _ = try centre.done(

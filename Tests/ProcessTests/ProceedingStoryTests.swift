@@ -10,7 +10,6 @@ extension ProcessTests {
         @Test func figuresAreRefusedWithoutALineAndReleasedOnceACourtOverrules() throws {
             let cluster = try TestCluster()
             let desk = try Desk(cluster.join("KZ-39"))
-            try desk.waitForKind("RQ-1")
             cluster.centre.stop()
 
             let number = try desk.open("RQ-1", ["asked_period": Today.quarter, "channel": "ORAL"])
@@ -57,7 +56,6 @@ extension ProcessTests {
         @Test func anActWithABreachIsRefusedAndTheCorrectedOneIsRegistered() throws {
             let cluster = try TestCluster()
             let desk = try Desk(cluster.join("KZ-39"))
-            try desk.waitForKind("IN-5")
             cluster.centre.stop()
 
             let long = try desk.open("IN-1", Self.act(days: 30, ["doc_id": "long"]), without: ["plan_ref"])
@@ -119,8 +117,6 @@ extension ProcessTests {
         @Test func anIssuedCaseIsLateUntilItComesBack() throws {
             let cluster = try TestCluster()
             let desk = try Desk(cluster.join("KZ-39"))
-            // The card came with the same level as the count of volumes and sheets.
-            try desk.waitForKind("CR-6")
             cluster.centre.stop()
 
             let number = try desk.open("CR-4", without: ["archived_on", "shelf"])
@@ -159,8 +155,6 @@ extension ProcessTests {
         @Test func aCaseIsDestroyedOnlyAtTheCentreAndByTwoOfficers() throws {
             let cluster = try TestCluster()
             let desk = try Desk(cluster.join("KZ-39"))
-            // The card came with the same level as the needs of this step.
-            try desk.waitForKind("CT-2")
             let centre = cluster.centre
             let officers = try ["first", "second"].map { try SecondOfficer.Person($0, "supervisor", at: centre) }
             for officer in officers { #expect(try officer.signIn(at: centre) == 0) }

@@ -108,11 +108,6 @@ extension ProcessTests {
         ///
         /// - Returns: the desk of Almaty.
         private static func registerCards(in cluster: TestCluster) throws -> Desk {
-            try Desk(cluster.centre).waitForKind("RQ-1")
-            try untilTrue("the centre works at its newest level") {
-                let status = try cluster.centre.nodeStatus()
-                return status["level"].integer == status["highest_level"].integer
-            }
             let desks = try [("KZ-75", 6), ("KZ-62", 1)].map { territory, fines -> Desk in
                 let sender = territory + "-KUI"
                 _ = try cluster.centre.done(["sender", "register", sender, "--before", "2026-01-01"] + Acts.grounds)

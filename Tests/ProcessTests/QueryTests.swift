@@ -12,10 +12,6 @@ extension ProcessTests {
 
             init(cards: Int) throws {
                 cluster = try TestCluster()
-                try untilTrue("the centre works at its newest level") {
-                    let status = try centre.nodeStatus()
-                    return status["level"].integer == status["highest_level"].integer
-                }
                 try sql("CREATE TABLE card(j, kind AS (j ->> 'form_code') STORED, id AS (j ->> 'doc_id') STORED)")
                 for (territory, seed) in [("KZ-10", 5), ("KZ-75", 6)] {
                     let seat = try cluster.join(territory)

@@ -7,10 +7,6 @@ extension ProcessTests {
         @Test func anExportNeedsASecondSupervisorAndIsAudited() throws {
             let cluster = try TestCluster()
             let centre = cluster.centre
-            try untilTrue("the centre works at its newest level") {
-                let status = try centre.nodeStatus()
-                return status["level"].integer == status["highest_level"].integer
-            }
             let seat = try cluster.join("KZ-75")
             _ = try seat.register(cluster.generate("KZ-75", count: 20, seed: 1))
             try seat.waitForEmptyBacklog()

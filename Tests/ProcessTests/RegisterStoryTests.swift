@@ -29,7 +29,6 @@ extension ProcessTests {
         @Test func dataGoAbroadOnlyAfterTheirProtectionIsConfirmed() throws {
             let cluster = try TestCluster()
             let desk = try Desk(cluster.join("KZ-39"))
-            try desk.waitForKind("XS-2")
             let transfer = try desk.open("XB-1", ["basis": "PROTECTED"], without: ["norm"])
             let yesterday = Today.text(daysAgo: 1)
             let ended = try desk.open("XS-1", ["valid_to": yesterday])
@@ -52,7 +51,6 @@ extension ProcessTests {
         @Test func eachRegisterIsKeptFromTheFirstCardToTheEnd() throws {
             let cluster = try TestCluster()
             let desk = try Desk(cluster.join("KZ-39"))
-            try desk.waitForKind("UN-2")
             let numbers = try Self.registers.map { try desk.open($0.kind) }
             try desk.seat.waitForEmptyBacklog()
             let centre = try Desk(cluster.centre)

@@ -80,7 +80,6 @@ extension ProcessTests {
             let cluster = try TestCluster()
             let desk = try Desk(cluster.join("KZ-39"))
             let centre = cluster.centre
-            try desk.waitForKind("CT-2")
             let (claim, card) = (try desk.open("PD-1"), try desk.open("CR-2"))
             try desk.seat.waitForEmptyBacklog()
             func shown(_ number: String) throws -> String {
@@ -135,8 +134,6 @@ extension ProcessTests {
             let cluster = try TestCluster()
             let desk = try Desk(cluster.join("KZ-39"))
             let centre = cluster.centre
-            // The card came with the same level as the needs of the publication.
-            try desk.waitForKind("CT-2")
             let offence = Self.offence
             _ = try desk.open("CT-1", offence.merging(["doc_id": "verdict"]) { $1 })
             let proposal = try desk.open("PB-1", ["verdict_ref": "COURT-KZ-39/verdict"])
@@ -175,7 +172,6 @@ extension ProcessTests {
         @Test func aNameIsPublishedOnlyAfterItIsDecidedWhoThePersonIs() throws {
             let cluster = try TestCluster()
             let (desk, centre) = (try Desk(cluster.join("KZ-39")), cluster.centre)
-            try desk.waitForKind("CT-2")
             _ = try desk.open("CT-1", Self.offence.merging(["doc_id": "verdict"]) { $1 })
             // Another man has the same name and birthday.
             let card = String(decoding: try desk.card("WN-1"), as: UTF8.self)
@@ -219,8 +215,6 @@ extension ProcessTests {
             let cluster = try TestCluster()
             let desk = try Desk(cluster.join("KZ-39"))
             let centre = try Desk(cluster.centre)
-            // The card came with the same level as the needs of this step.
-            try desk.waitForKind("CT-2")
             func open(_ verdict: String) throws -> String {
                 let proposal = try desk.open("PB-1", ["verdict_ref": "COURT-KZ-39/\(verdict)"])
                 try desk.seat.waitForEmptyBacklog()

@@ -146,7 +146,6 @@ extension ProcessTests {
 
         @Test func aProgramFetchesTheLettersToItsOwnSenderAlone() throws {
             let desk = try Desk(seat)
-            try desk.waitForKind("SD-1")
             try registerAgency()
             let token = try output("token")
             let duty = ["--owes", "CR-1", "--territory", "KZ-75", "--date", Today.text(daysAgo: 70)]
@@ -175,7 +174,6 @@ extension ProcessTests {
 
         @Test func aProgramFetchesTheAnswerToItsOwnRequestAlone() throws {
             let desk = try Desk(seat)
-            try desk.waitForKind("RQ-1")
             try registerAgency()
             let token = try output("token")
             let (own, foreign) = (try request(desk, from: "POLICE-75"), try request(desk, from: "AKIMAT-75"))

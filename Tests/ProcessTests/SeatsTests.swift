@@ -23,7 +23,6 @@ extension ProcessTests {
         @Test func twoNodesOfATerritoryAreListedAwaitedRestoredAndClosedEachAlone() throws {
             let house = try BackupHouse()
             let (cluster, centre, first) = (house.cluster, house.cluster.centre, house.seat)
-            try untilTrue("level 5") { try centre.nodeStatus()["level"].integer ?? 0 >= 5 }
             try house.registers(10, seed: 1)
             try first.waitForEmptyBacklog()
             _ = try house.backUp(first)

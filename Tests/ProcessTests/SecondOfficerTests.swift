@@ -60,12 +60,8 @@ extension ProcessTests {
 
         private static let act = ["--act", "7", "--basis", "order on the centre"]
 
-        /// Adds two operators at a centre of three voters, as soon as all its nodes know officers.
+        /// Adds two operators at a centre of three voters.
         private func operators(_ group: CentreGroup.Group) throws -> (Person, Person) {
-            try untilTrue("the centre works at its newest level") {
-                let status = try group.leader().json(["node", "status"])
-                return status["level"].integer == status["highest_level"].integer
-            }
             let leader = try group.leader()
             return (try Person("first", at: leader), try Person("second", at: leader))
         }

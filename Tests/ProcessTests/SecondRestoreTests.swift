@@ -8,10 +8,6 @@ extension ProcessTests.Backups {
         let house = try BackupHouse()
         let centre = house.cluster.centre
         try house.registers(5, seed: 31)
-        try untilTrue("the centre works at its newest level") {
-            let status = try centre.nodeStatus()
-            return status["level"].integer == status["highest_level"].integer
-        }
         try untilTrue("the cards are confirmed") { try house.seat.confirmed().count == 5 }
         _ = try house.backUp(centre)
         let (restored, words) = try house.isLost(centre)

@@ -59,10 +59,6 @@ extension ProcessTests {
 
         @Test func theStolenNodesAreShutOutAndAllOthersGoOn() async throws {
             let group = try CentreGroup.Group()
-            try untilTrue("the centre works at its newest level") {
-                let status = try group.leader().json(["node", "status"])
-                return status["level"].integer == status["highest_level"].integer
-            }
             let (seat, away, taken) = (
                 try group.cluster.join("KZ-75"), try group.cluster.join("KZ-10"), try group.cluster.join("KZ-39")
             )

@@ -1,4 +1,5 @@
 import Foundation
+import NodeBase
 import TestSupport
 import Testing
 
@@ -80,7 +81,7 @@ final class StoredCluster {
     }
 
     /// Edits the node's address, as an operator may.
-    private static func configure(_ seat: Seat, _ member: String, _ address: String) throws {
+    static func configure(_ seat: Seat, _ member: String, _ address: Any) throws {
         let path = seat.directory + "/node.json"
         var members = try JSONSerialization.jsonObject(with: Data(try TestFile.bytes(path))) as? [String: Any] ?? [:]
         members[member] = address
@@ -96,13 +97,18 @@ final class StoredCluster {
     func startCentre() throws { try Self.start(centre: centre) }
 
     /// Starts the centre and confirms its clock. Without that, it does not lead 400 days after its last entry. Then
-    /// waits until it has derived its rows by the rules of its level.
+    /// waits until its upgrade is complete.
     static func start(centre: Seat) throws {
         try centre.start()
         _ = try centre.done(["node", "trust-clock"])
-        try untilTrue("the centre has derived its rows") {
-            let status = try centre.json(["node", "status"])
-            return status["level"].integer == status["highest_level"].integer
+        try waitForUpgrade(of: centre)
+    }
+
+    /// Waits until a member of the centre has a current store, and has derived all cards again.
+    static func waitForUpgrade(of member: Seat) throws {
+        try untilTrue("\(member.name) has derived its rows: \(member.log.suffix(2_000))", seconds: 180) {
+            let status = try member.nodeStatus()
+            return status["upgrade"].text == "current" && status["level"].integer == Int(Release.level)
                 && status["derived_percent"].integer == nil
         }
     }
@@ -117,10 +123,13 @@ final class StoredCluster {
         }
     }
 
-    /// Level at which the centre worked; nil in archives that do not tell it.
+    /// Major version of the program that wrote the archive; nil for the first release.
     var level: Int? {
         (try? TestFile.lines(folder.path("answers/level")).first).flatMap { Int(String(decoding: $0, as: UTF8.self)) }
     }
+
+    /// True if the centre's stores are migrated when they are opened for writing.
+    var needsMigration: Bool { level != Int(Release.level) }
 
     var hasBackups: Bool { FileManager.default.fileExists(atPath: folder.path("backups")) }
 
@@ -144,17 +153,10 @@ final class StoredCluster {
     ]
 
     /// Repeats the recorded queries. Answers may have new members, but every recorded member must have the same value.
-    ///
-    /// - Parameter lacksActs: true if the node answers nothing about persons before a territory has reported.
-    func answersAreTheSame(at seat: Seat, lacksActs: Bool = false) throws {
+    func answersAreTheSame(at seat: Seat) throws {
         let asked = recorded.filter { $0.node == seat.name }
         #expect(!asked.isEmpty)
         for question in asked {
-            if lacksActs, question.words.starts(with: ["account", "list"]) {
-                let refused = try seat.run(question.words)
-                #expect(refused.status == 1 && refused.errors.contains("as soon as one territory has reported"))
-                continue
-            }
             let answered = try seat.done(question.words + ["--json"])
             let now = try answered.lines
             // Each start adds lines to the journal.

@@ -56,7 +56,6 @@ extension ProcessTests {
 
         /// Adds the file to the edition in force, checks it, and enacts it from today on.
         private static func enact(_ cluster: TestCluster) throws {
-            try Desk(cluster.centre).waitForKind("RQ-1")
             let folder = cluster.folder.path(Today.text(daysAgo: 0))
             _ = try cluster.centre.done(["catalogue", "export", folder])
             try TestFile.write(Array(file.utf8), to: folder + "/PASS.json")

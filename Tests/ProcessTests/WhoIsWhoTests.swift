@@ -15,11 +15,6 @@ extension ProcessTests {
             cluster = try TestCluster()
             centre = cluster.centre
             desk = try Desk(cluster.join("KZ-39"))
-            let centre = centre
-            try untilTrue("the centre works at its newest level") {
-                let status = try centre.nodeStatus()
-                return status["level"].integer == status["highest_level"].integer
-            }
         }
 
         private static func find(_ words: [String], at centre: Seat) throws -> [Reading] {

@@ -3,7 +3,6 @@ import Testing
 
 extension ProcessTests {
     @Suite(.serialized) struct WrongNumbers {
-        /// Release 4 refused such a card only if it had the name of the other card.
         @Test func aFileWithTheNumberOfAWrongOrCancelledCardIsRegistered() throws {
             let cluster = try TestCluster()
             let desk = try Desk(cluster.join("KZ-75"))

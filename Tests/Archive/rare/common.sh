@@ -1,5 +1,6 @@
 # shellcheck shell=bash disable=SC2034,SC2154
-# Functions of `make` and `run`, here and in ../broken, which set `esep`. Time limits only end a run that fails.
+# Functions of `make` and `run`, here and in ../broken and ../voters, which set `esep`.
+# Time limits only end a run that fails.
 # shellcheck source=/dev/null
 source "$(dirname "${BASH_SOURCE[0]}")/../../../ops/lib.sh"
 # shellcheck source=/dev/null
@@ -117,6 +118,8 @@ await_record() { until_true 180 "the record: $*" record_shows "$@"; } # CONDITIO
 
 stop_and_verify() { # NODE…
     local node
+    # Registers cannot be verified during a derivation.
+    for node in "$@"; do await '.derived_percent == null' "$node" node status; done
     stop "$@"
     for node in "$@"; do must at "$node" node verify; done
 }
