@@ -35,7 +35,7 @@ final class CorrectionFixture {
     var destroyedSlots: Set<UInt16> = []
     var listsWithDestroyed: [String] = []
 
-    init(_ code: String, level: Level = .newest) throws {
+    init(_ code: String) throws {
         let (catalogue, secret, folder) = (try Catalogue.embedded(), SystemRandom.secret(), try TemporaryFolder())
         let kind = try #require(catalogue.newest.kind(code))
         let example = try JSONSerialization.jsonObject(with: Data(kind.example.utf8)) as? [String: Any]
@@ -46,8 +46,8 @@ final class CorrectionFixture {
             sealer: BlockSealer(
                 author: AuthorNumber(4), tree: KeyTree(seed: secret), salt: 1,
                 leaves: try LeafCounter(keyring: try NodeKeyTests.keyring(in: folder)),
-                dictionaries: BlockDictionaries(catalogue), level: LevelInForce(level)),
-            blind: BlindIndexKey(secret), territory: "KZ-39", level: LevelInForce(level))
+                dictionaries: BlockDictionaries(catalogue)),
+            blind: BlindIndexKey(secret), territory: "KZ-39")
     }
 
     private static func flat(_ group: [String: Any], _ prefix: String = "") -> [String: Any] {

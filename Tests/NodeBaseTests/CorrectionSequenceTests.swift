@@ -110,12 +110,4 @@ struct CorrectionSequenceTests {
             }
         }
     }
-
-    @Test func belowLevelSevenAContestedListStaysAndItsSenderIsWarned() throws {
-        let node = try CorrectionFixture("CT-1", level: .sixth)
-        let corrected = try node.correct(node.register(), by: .officer, ["articles": Self.articles(188, 189)])
-        let sent = try node.correct(corrected, by: .wholeCard, ["articles": Self.articles(190)])
-        #expect(try node.contents(of: "articles", in: sent) == node.contents(of: "articles", in: corrected))
-        #expect(sent.warnings == ["V011 articles"])
-    }
 }

@@ -132,8 +132,8 @@ struct IntakeStreamTests {
             sealer: BlockSealer(
                 author: AuthorNumber(4), tree: KeyTree(seed: secret), salt: 1,
                 leaves: try LeafCounter(keyring: keyring),
-                dictionaries: BlockDictionaries(catalogue), level: LevelInForce()),
-            blind: BlindIndexKey(secret), territory: "KZ-39", level: LevelInForce(.newest))
+                dictionaries: BlockDictionaries(catalogue)),
+            blind: BlindIndexKey(secret), territory: "KZ-39")
         // The clock shows 20 December 2026.
         let stream = IntakeStream(
             store: store, drafter: drafter, kind: nil, sender: sender, counting: capacity == nil ? .none : .only,

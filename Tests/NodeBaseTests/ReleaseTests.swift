@@ -3,7 +3,7 @@ import Testing
 import Wire
 
 @Suite struct ReleaseTests {
-    /// Messages tell operators which release to install for a level.
+    /// Nodes compare levels, and their messages name releases.
     @Test func theFirstNumberOfTheReleaseIsTheNewestLevel() {
         #expect(Release.version.hasPrefix("\(Level.newest.number)."))
     }

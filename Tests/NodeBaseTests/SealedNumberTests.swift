@@ -20,8 +20,7 @@ struct SealedNumberTests {
         folder = try TemporaryFolder()
     }
 
-    /// A group of level 3 stores the numbers in clear, as release 3.0.0 does.
-    @Test(arguments: [Level.third, .fourth]) func fromLevelFourOnOnlyKeysOpenTheNumbers(level: Level) throws {
+    @Test func onlyKeysOpenTheNumbers() throws {
         let catalogue = try Catalogue.embedded()
         let (author, secret) = (AuthorNumber(4), SystemRandom.secret())
         let dictionaries = BlockDictionaries(catalogue)
@@ -29,9 +28,8 @@ struct SealedNumberTests {
             law: NationLaw(catalogue: catalogue, cluster: [UInt8](repeating: 3, count: 16), authorities: []),
             sealer: BlockSealer(
                 author: author, tree: KeyTree(seed: secret), salt: 1,
-                leaves: try LeafCounter(keyring: try NodeKeyTests.keyring(in: folder)), dictionaries: dictionaries,
-                level: LevelInForce(level)),
-            blind: BlindIndexKey(secret), territory: "KZ-39", level: LevelInForce(level))
+                leaves: try LeafCounter(keyring: try NodeKeyTests.keyring(in: folder)), dictionaries: dictionaries),
+            blind: BlindIndexKey(secret), territory: "KZ-39")
         let example = Array(try #require(catalogue.newest.kind("CT-1")).example.utf8)
         let reading = example.withUnsafeBufferPointer {
             drafter.draft($0, kind: nil, receivedMilliseconds: Self.now)
@@ -49,7 +47,7 @@ struct SealedNumberTests {
         let numbers = ["263900031000017", "3910-26-00-1/204"]
         for number in numbers {
             let place = stored.firstRange(of: Array(number.utf8))
-            #expect((place == nil) == (level >= .fourth), "\(number)")
+            #expect(place == nil, "\(number)")
         }
 
         let opener = BlockOpener(

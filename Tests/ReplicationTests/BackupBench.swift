@@ -59,7 +59,7 @@ struct BackupBench {
             store, index: index,
             BackupWriter.Facts(
                 owner: owner, configuration: configuration, authors: try keyring.plantedAuthors(), position: position,
-                moment: moment, level: .newest, log: nil,
+                moment: moment, log: nil,
                 needs: isMarked ? .init(mark: mark.text, replacements: 0) : nil, behindSince: behindSince)
         ).head
     }

@@ -9,8 +9,8 @@ struct DiscrepancyCandidateTests {
         let scratch = try Scratch()
         var bench = try StoreBench(scratch)
         let store = bench.store
-        func page(after: LogAddress = LogAddress(packed: 0), rules: Int = 1) throws -> TerritoryStore.CandidatePage {
-            try store.discrepancyCandidates(after: after, limit: 9, rules: [rules])
+        func page(after: LogAddress = LogAddress(packed: 0), editions: Int = 1) throws -> TerritoryStore.CandidatePage {
+            try store.discrepancyCandidates(after: after, limit: 9, editions: editions)
         }
         func dismissAll(_ page: TerritoryStore.CandidatePage) -> [EntryIndex] {
             for opening in page.openings { store.dismiss(opening, of: page) }
@@ -30,6 +30,6 @@ struct DiscrepancyCandidateTests {
         loss.taken = [.givenUp(after: LogAddress(author: .centre, index: 0))]
         try store.commit(loss)
         #expect(try dismissAll(page()) == [1, 2])
-        #expect(try dismissAll(page(rules: 2)) == [1, 2])
+        #expect(try dismissAll(page(editions: 2)) == [1, 2])
     }
 }

@@ -107,17 +107,16 @@ extension QuarantineMoverTests {
         #expect(moved?.entry.formerPlaces.map(\.confirmed?.serial) == [52])
     }
 
-    /// A centre below level 4 could not read the places. The territory finds the documents all the same.
-    @Test func anOlderCentreGetsNoFormerPlaces() throws {
+    @Test func aStoredShardWithoutFormerNumbersGetsThemAtItsOpening() throws {
         try registered(scratch).store.close()
         var second = try StoreBench(scratch, seat: Self.seat(9, 2), formers: [Self.log(4, 1, last: 1)])
         try setAside(after: Self.at(4, 1), last: 2, in: second.store)
-        let moved = try next(second, at: .third)
-        #expect(moved.map(\.entry.formerPlaces) == [[]])
+        var moved = try next(second)
+        for place in moved.indices { moved[place].entry.formerPlaces = [] }
         try move(moved, &second)
         #expect(try second.store.address(of: Self.number(2)) == Self.at(9, 1))
 
-        // A program of that level has moved the documents. The next one reads their numbers at its first start.
+        // The shard as release 3 left it.
         try second.store.close()
         let path = scratch.file("store.sqlite")
         let file = try DatabaseFile(
@@ -127,7 +126,7 @@ extension QuarantineMoverTests {
                 """
                 DROP TABLE former_number; DROP INDEX aside_unread;
                 ALTER TABLE aside DROP COLUMN confirmed; ALTER TABLE aside DROP COLUMN seat;
-                PRAGMA user_version=\(TerritorySchema.schema.steps.count)
+                PRAGMA user_version=10
                 """)
         }
         try file.close()

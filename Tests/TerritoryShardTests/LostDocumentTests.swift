@@ -58,13 +58,4 @@ extension QuarantineMoverTests {
         #expect(entry.formerPlaces.map(\.confirmed) == [Self.given.number], "the centre gives it this number again")
         #expect(try next(bench).isEmpty)
     }
-
-    @Test func belowLevelFourADocumentThatTheCentreHasLostStaysLost() throws {
-        let store = try TerritoryStore(
-            path: scratch.file("store.sqlite"), seat: Fixture.seat, level: LevelInForce(.third))
-        try Self.take([Self.received(1, at: 7)], in: store)
-        try Self.take([.givenUp(after: Self.at(1, 5))], in: store)
-        #expect(try store.entry(Self.at(1, 7)) == nil)
-        #expect(try store.aside.moved(limit: 0).waiting == 0)
-    }
 }

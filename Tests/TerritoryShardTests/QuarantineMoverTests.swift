@@ -62,11 +62,11 @@ import Wire
         access.block.map { String(decoding: $0.sealed, as: UTF8.self) }
     }
 
-    func next(_ bench: StoreBench, at level: Level = .newest) throws -> [MovedEntry] {
+    func next(_ bench: StoreBench) throws -> [MovedEntry] {
         let blind = BlindIndexKey(try #require(Secret([UInt8](repeating: 5, count: 32))))
         let catalogue = try Catalogue.embedded()
         let moving = QuarantineMover(
-            store: bench.store, blind: blind, catalogue: { catalogue }, level: { level }
+            store: bench.store, blind: blind, catalogue: { catalogue }
         ) { entry, _, _ in
             guard case .access(let access) = entry.body, let text = Self.terms(of: access) else { return [] }
             return [(0, BlockPlain(writes: [Write(field: AuditedReadCounts.termsField, place: 0, value: .text(text))]))]
@@ -95,7 +95,7 @@ import Wire
         let catalogue = try Catalogue.embedded()
         let moving = QuarantineMover(
             store: bench.store, blind: BlindIndexKey(try #require(Secret([UInt8](repeating: 5, count: 32)))),
-            catalogue: { catalogue }, level: { .newest }, damage: { _, _, _ in .missingKey },
+            catalogue: { catalogue }, damage: { _, _, _ in .missingKey },
             open: { _, at, _ in
                 opens.withLock { $0 } || at.index != 2 ? [(slot: UInt16(0), plain: BlockPlain(writes: []))] : []
             },

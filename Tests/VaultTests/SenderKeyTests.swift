@@ -29,12 +29,6 @@ struct SenderKeyTests {
         #expect(throws: SenderKey.Failure.unknownKey) { try SenderKey(subjectPublicKeyInfo: key) }
     }
 
-    @Test func theKeysOfLaterReleasesNeedTheirLevel() throws {
-        #expect(try SenderKey(subjectPublicKeyInfo: SampleKeys.p256).level == 1)
-        #expect(try SenderKey(subjectPublicKeyInfo: SampleKeys.ed25519).level == 1)
-        #expect(try SenderKey(subjectPublicKeyInfo: SampleKeys.rsa).level == 3)
-    }
-
     @Test func theSupportedKindsAreNamed() {
         #expect(SenderKey.supported == "P-256, Ed25519 or RSA of 2048 to 4096 bits")
     }

@@ -108,6 +108,17 @@ struct BundleFrameTests {
         #expect(throws: BundleFrame.Failure.unknownVersion(2)) { try BundleFrame(decoding: newer) }
     }
 
+    @Test func framesOfEveryReleaseUpToThisOneAreRead() throws {
+        var frame = Self.frame(.entries)
+        for version in [1, UInt8(Level.newest.number)] {
+            frame.version = version
+            #expect(frame.bytes[8] == version)
+            #expect(try BundleFrame(decoding: frame.bytes) == frame)
+        }
+        frame.version += 1
+        #expect(throws: BundleFrame.Failure.unknownVersion(frame.version)) { try BundleFrame(decoding: frame.bytes) }
+    }
+
     @Test func lengthsOverTheLimitsAreRefused() {
         var bytes = Self.frame(.entries).bytes
         for place in 140..<144 { bytes[place] = 0xFF }

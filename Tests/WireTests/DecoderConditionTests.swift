@@ -11,19 +11,17 @@ struct DecoderConditionTests {
 
     /// Expects that `make(0)`, which is at the limit, reads back, and that the encoder refuses `make(1)`.
     ///
-    /// - Parameter isStored: true if earlier releases could store such an entry, so that level 7 reads it.
+    /// - Parameter isStored: true if a stored log can have such an entry, so that the decoder reads it.
     private func check(
         _ error: WireError, isStored: Bool = false, at line: SourceLocation = #_sourceLocation, _ make: (Int) -> Entry
     ) {
         let (valid, invalid) = (make(0), make(1))
-        let readsBack = (try? EntryCodec.decode(EntryCodec.encodeVerified(valid), at: .sixth)) == valid
+        let readsBack = (try? EntryCodec.decodeStrictly(EntryCodec.encodeVerified(valid))) == valid
         #expect(readsBack, sourceLocation: line)
         #expect(throws: error, sourceLocation: line) { _ = try EntryCodec.encodeVerified(invalid) }
         let bytes = EntryCodec.encode(invalid)
-        #expect(throws: isStored ? .laterLevel(7) : error, sourceLocation: line) {
-            _ = try EntryCodec.decode(bytes, at: .sixth)
-        }
-        let isRead = (try? EntryCodec.decode(bytes, at: .seventh)) == invalid
+        #expect(throws: error, sourceLocation: line) { _ = try EntryCodec.decodeStrictly(bytes) }
+        let isRead = (try? EntryCodec.decode(bytes)) == invalid
         #expect(isRead == isStored, sourceLocation: line)
     }
 

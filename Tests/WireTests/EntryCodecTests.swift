@@ -135,14 +135,6 @@ struct EntryCodecTests {
         }
     }
 
-    /// Voters of the first release write other decisions to the journal as `decision.6` and `decision.7`.
-    @Test func theFirstLevelAllowsOnlyDecisionsOfTheFirstRelease() {
-        let known = ["sender.registered", "sender.revoked", "sender.owes", "edition.enacted", "report.placed"]
-        for matter in Samples.decisions.map(\.matter) {
-            #expect((matter.level == .first) == known.contains(matter.action), "\(matter.action)")
-        }
-    }
-
     @Test func aDestructionNamesSearches() throws {
         let act = PersonalAct(.destroy, number: 3, ground: "94-V/25/2/8", day: Day(20_501), looks: [7, 300, 1 << 39])
         let paper = Decision.Act(number: "1", date: Day(20_501), basis: "claim 1", officer: "officer:a")
@@ -158,24 +150,6 @@ struct EntryCodecTests {
         let entry = Entry(
             stamp: Stamp(bits: 1), seen: 0, body: .control(.decision(Decision(act: paper, matter: .personal(act)))))
         #expect(try EntryCodec.decode(EntryCodec.encode(entry)) == entry)
-    }
-
-    @Test func onlyNodesOfTheThirdLevelReadSearchTermsApart() throws {
-        let bytes = EntryCodec.encode(Samples.search)
-        #expect(throws: WireError.laterLevel(3)) { try EntryCodec.decode(bytes, at: Level(number: 2)) }
-        #expect(try EntryCodec.decode(bytes, at: .third) == Samples.search)
-        #expect(Samples.access.level == .first)
-    }
-
-    @Test func aCertificateCanBeRegisteredAtTheLevelThatKnowsItsKey() {
-        func level(of key: [UInt8]) -> Level {
-            let certificate = SenderCertificate(id: "1", key: key, bytes: [], from: Day(1), to: Day(2))
-            let registration = SenderRegistration(code: "POLICE-75", name: "", certificate: certificate)
-            return Decision.Matter.senderRegistered(registration).level
-        }
-        #expect(level(of: SampleKeys.p256) == .first)
-        #expect(level(of: SampleKeys.ed25519) == .first)
-        #expect(level(of: SampleKeys.rsa) == .third)
     }
 
     @Test func limitsAreEnforced() {

@@ -1,45 +1,52 @@
+import Records
 import Testing
 import Wire
 
-/// Rules of levels between nodes of different releases, and nodes that an operator holds at an older level.
+/// Rules between nodes of different releases.
 @Suite struct GreetingLevelTests {
-    private func greeting(_ software: String, _ level: UInt32) -> Greeting {
-        Greeting(version: 1, cluster: [], software: software, level: Level(number: level))
+    private static let own = Level.newest.number
+    private static let release = "esep \(own).0.0"
+
+    private func greeting(_ level: UInt32) -> Greeting {
+        Greeting(version: 1, cluster: [], software: "esep \(level).0.1", level: Level(number: level))
     }
 
-    @Test func theNameOfAReleaseTellsTheLevelOfItsProgram() {
-        #expect(Level(release: "esep 3.0.1") == .third)
-        #expect(Level(release: "esep 1") == .first)
-        for name in ["", "esep", "esep 0.9", "esep v3", "esep 99999999999.0"] { #expect(Level(release: name) == nil) }
-    }
-
-    @Test func aHeldNodeSupportsTheHeldLevelAndKeepsTheProgramsWayOfJoining() {
-        #expect(greeting("esep 3.0.0", 1).programLevel == .third)
-        #expect(greeting("esep 1", 1).programLevel == .first)
-        #expect(greeting("another", 2).programLevel == Level(number: 2))
-    }
-
-    @Test func theNextStepForAHeldNodeIsNoNewProgram() {
-        let held = greeting("esep 3.0.0", 1).remedy(for: .third, release: "esep 3.0.0")
-        #expect(held == "start it there without `--highest-level 1`")
-        let old = greeting("esep 1", 1).remedy(for: .third, release: "esep 3.0.0")
-        #expect(old == "install esep 3.0.0 or a later release there")
-    }
-
-    @Test func aCentreWorksWithTerritoriesOfItsRangeAndNamesBothVersionsToOthers() throws {
-        for level: UInt32 in 1...4 {
-            #expect(greeting("esep \(level).0.0", level).refusalOfTerritory(release: "esep 3.0.0") == nil)
+    @Test func aCentreRefusesOnlyTerritoriesBelowItsRangeAndNamesTheRemedy() throws {
+        let oldest = Level.oldestTerritory.number
+        for level in oldest...Self.own { #expect(greeting(level).refusalOfTerritory(release: Self.release) == nil) }
+        for level in 1..<oldest {
+            let refusal = try #require(greeting(level).refusalOfTerritory(release: Self.release))
+            #expect(refusal.contains("esep \(level).0.1") && refusal.contains("install \(Self.release)"))
         }
-        let refusal = try #require(
-            greeting("esep 1", 1).refusalOfTerritory(oldest: Level(number: 2), release: "esep 5.0.0"))
-        #expect(refusal.contains("esep 1) works at level 1") && refusal.contains("esep 5.0.0) works"))
-        #expect(refusal.contains("from level 2 on") && refusal.contains("install esep 5.0.0"))
     }
 
-    @Test func aTerritorySendsNothingToACentreThatCannotReadItsEntries() throws {
-        #expect(greeting("esep 1", 1).refusalOfCentre(by: .first, release: "esep 3.0.0") == nil)
-        #expect(greeting("esep 4.0.0", 4).refusalOfCentre(by: .third, release: "esep 3.0.0") == nil)
-        let refusal = try #require(greeting("esep 1", 1).refusalOfCentre(by: Level(number: 2), release: "esep 3.0.0"))
-        #expect(refusal.contains("(esep 1)") && refusal.contains("(esep 3.0.0)") && refusal.contains("install"))
+    @Test func aTerritorySendsNothingToAnOlderCentre() throws {
+        for level in Self.own...Self.own + 1 { #expect(greeting(level).refusalOfCentre(release: Self.release) == nil) }
+        let refusal = try #require(greeting(Self.own - 1).refusalOfCentre(release: Self.release))
+        #expect(refusal.contains("esep \(Self.own - 1).0.1") && refusal.contains("upgrade the centre"))
+    }
+
+    @Test func membersOfDifferentMajorVersionsRefuseEachOther() throws {
+        #expect(greeting(Self.own).refusalOfMember(release: Self.release) == nil, "a patch release is accepted")
+        let older = try #require(greeting(Self.own - 1).refusalOfMember(release: Self.release))
+        #expect(older.contains("install \(Self.release)"))
+        let newer = try #require(greeting(Self.own + 1).refusalOfMember(release: Self.release))
+        #expect(newer.contains("install esep \(Self.own + 1).0.1"))
+    }
+
+    @Test func theDownlinkOfAnOlderTerritoryStopsBeforeAnItemThatItCannotRead() {
+        let items = [Samples.moved, Samples.upgraded, Samples.moved].map { entry in
+            let at = LogAddress(author: .centre, index: 1)
+            let foreign = ForeignEntry(at: at, bytes: EntryCodec.encode(entry), nonceSalt: 0, granted: [])
+            return DownlinkItem.entry(foreign).encoded()
+        }
+        #expect(DownlinkItem.readable(items, at: Level(number: 7)) == [items[0]])
+        #expect(DownlinkItem.readable(items, at: .newest) == items)
+    }
+
+    @Test(arguments: [nil, 0, 879] as [UInt64?]) func anUpgradeEntryKeepsItsIndex(after: UInt64?) throws {
+        let raise = LevelRaise(level: 8, software: "esep 8.0.0", upgradedAfter: after)
+        let entry = Entry(stamp: Stamp(bits: 7), seen: 0, body: .control(.levelRaised(raise)))
+        #expect(try EntryCodec.decode(EntryCodec.encode(entry)) == entry)
     }
 }

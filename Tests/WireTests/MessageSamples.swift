@@ -50,8 +50,8 @@ extension Samples {
                 "message-greeting-full",
                 .greeting(
                     Greeting(
-                        version: 1, cluster: cluster, software: "esep 4.0.0", level: .fourth,
-                        life: 0x1122_3344_5566_7788, groupLevel: .third, wallMilliseconds: 1_790_000_000_000,
+                        version: 1, cluster: cluster, software: "esep 4.0.0", level: Level(number: 4),
+                        life: 0x1122_3344_5566_7788, groupLevel: Level(number: 3), wallMilliseconds: 1_790_000_000_000,
                         logEnd: 900))
             ),
             (

@@ -67,27 +67,18 @@ struct OfficerCodecTests {
         #expect(signed(unknown) == signed(matter))
     }
 
-    @Test(arguments: Samples.officerDecisions.map(\.matter))
-    func theDecisionNeedsTheThirdLevel(matter: Decision.Matter) {
-        #expect(matter.level == .third)
-        #expect(matter.level <= .newest)
-    }
-
-    /// Territories of earlier levels read every change of an officer, so the person is a decision of its own.
-    @Test func thePersonOfAnOfficerNeedsTheFourthLevelAtTheCentreOnly() throws {
+    @Test func thePersonOfAnOfficerIsADecisionOfItsOwn() throws {
         let matter = Decision.Matter.officerPerson(login: "a.serikova", mark: "0a1b")
         let entry = Samples.decided(matter)
-        #expect(matter.level == .fourth && entry.level == .first)
         #expect(try EntryCodec.decode(EntryCodec.encode(entry)) == entry)
         let (kind, bytes) = Self.parts(matter)
         let unknown = Samples.decided(.unknown(kind: kind, bytes: bytes))
         #expect(kind == 13 && EntryCodec.encode(unknown) == EntryCodec.encode(entry))
     }
 
-    @Test func theEndOfACertificateNeedsTheFourthLevelAtTheCentreOnly() throws {
+    @Test func theEndOfACertificateReadsBack() throws {
         let matter = Decision.Matter.officerCertificate(login: "a.serikova", until: Day(20_700))
         let entry = Samples.decided(matter)
-        #expect(matter.level == .fourth && entry.level == .first)
         #expect(try EntryCodec.decode(EntryCodec.encode(entry)) == entry)
         #expect(Self.parts(matter).kind == 17)
     }

@@ -17,25 +17,27 @@ struct PeerMessageTests {
         return copy
     }
 
-    @Test func theSumsAndEndsOfANodeReachOnlyProgramsThatKnowThem() throws {
+    @Test func theSumsAndEndsOfANodeReadBack() throws {
         var state = PeerState(replica: 2, name: "centre-2", address: "h:1", applied: 40, term: 2, leader: 1)
-        let former = state
         state.sums = [StateSum(index: 16, sum: .max), StateSum(index: 32, sum: 0)]
         state.wantsCopy = true
         state.webEndMilliseconds = 1_791_000_000_000
         let message = Message.peer(.state(state))
         #expect(try Message(decoding: message.encoded()) == message)
-        #expect(state.readable(at: .third) == former)
-        #expect(state.readable(at: .fourth) == state)
         var unfit = state
-        (unfit.lacksIndex, unfit.hasWrongClock, unfit.decidedLevel) = (true, true, .fifth)
+        (unfit.lacksIndex, unfit.hasWrongClock) = (true, true)
         (unfit.isStalled, unfit.isLagging) = (true, true)
         #expect(try Message(decoding: Message.peer(.state(unfit)).encoded()) == .peer(.state(unfit)))
-        #expect(unfit.readable(at: .fourth) == state && unfit.readable(at: .fifth) == unfit)
         var failed = unfit
         (failed.isSlow, failed.failedBatch, failed.lastRejection) = (true, 41, 30)
         #expect(try Message(decoding: Message.peer(.state(failed)).encoded()) == .peer(.state(failed)))
-        #expect(failed.readable(at: .fifth) == unfit && failed.readable(at: .sixth) == failed)
+    }
+
+    @Test(arguments: [UpgradeState.current, .pending(after: 0), .pending(after: 879), .behind])
+    func theUpgradeStateOfANodeReadsBack(upgrade: UpgradeState) throws {
+        var state = PeerState(replica: 2, name: "centre-2", address: "h:1", applied: 900, term: 2, leader: 1)
+        state.upgrade = upgrade
+        #expect(try Message(decoding: Message.peer(.state(state)).encoded()) == .peer(.state(state)))
     }
 
     static let all: [Message] = [
@@ -145,14 +147,6 @@ struct PeerMessageTests {
             bytes: 1 << 20,
             indexBytes: 1 << 20, digest: Self.digest)
         #expect(throws: WireError.self) { try Message(decoding: Message.peer(.copyOffered(copy)).encoded()) }
-    }
-
-    @Test func anEarlierProgramGetsAStateThatItCanRead() {
-        let state = PeerState(
-            replica: 70, name: "a", address: "b", applied: 1, term: 1, leader: nil, generation: 1,
-            recoveredMilliseconds: 7)
-        #expect(state.readable(at: .fourth) == state)
-        #expect(state.readable(at: .third).recoveredMilliseconds == 0)
     }
 
     @Test func impossiblyHighTermsAndIndicesAreRefused() {

@@ -106,6 +106,9 @@ enum Samples {
                 author: AuthorNumber(7), seat: 2)))
     static let levelRaised = Entry(
         stamp: Stamp(bits: 7), seen: 0, body: .control(.levelRaised(LevelRaise(level: 2, software: "esep 2.0"))))
+    static let upgraded = Entry(
+        stamp: Stamp(bits: 7), seen: 0,
+        body: .control(.levelRaised(LevelRaise(level: 8, software: "esep 8.0.0", upgradedAfter: 879))))
     /// An entry that was moved from a log that diverged.
     static let moved = Entry(
         stamp: access.stamp, seen: 7, body: access.body,
@@ -131,6 +134,7 @@ enum Samples {
             ("entry-recovered", recovered), ("entry-bundle-epoch", bundleEpoch),
             ("entry-reseated", reseated), ("entry-moved", moved), ("entry-moved-document", movedDocument),
             ("entry-territory", territory), ("entry-transferred", transferred), ("entry-level-raised", levelRaised),
+            ("entry-upgraded", upgraded),
         ] + decisions.map { ($0.name, decided($0.matter)) }
 
     static let decisions: [(name: String, matter: Decision.Matter)] =

@@ -5,8 +5,7 @@ import Wire
 
 /// Writes the index of a territory's audit log. It holds only values that the entries have in plaintext.
 ///
-/// The tables are not a schema migration, so an earlier release can still open the file. That release leaves its new
-/// entries unindexed, and triggers apply its deletions to the index.
+/// The tables are created with the first indexed entry, and can lag behind the log. Triggers apply deletions to them.
 struct AuditLogIndex {
     let connection: Connection
 
@@ -63,7 +62,7 @@ struct AuditLogIndex {
         }
     }
 
-    /// A repair by an earlier release drops the triggers, and the tables are then out of date.
+    /// A stored shard can have lost the triggers in a repair. The tables are then out of date.
     private func exists() throws -> Bool {
         try connection.holds("SELECT 1 FROM sqlite_schema WHERE name = 'journal_deleted'")
     }

@@ -3,7 +3,7 @@ import Vault
 
 /// Stores the centre's newest checkpoint, in the transaction of the downlink items that it covers.
 ///
-/// The checkpoint is row 0 of `notices`, because an older program must still be able to read the shard.
+/// The checkpoint is row 0 of `notices`.
 enum CheckpointRow {
     static func save(_ checkpoint: [UInt8], _ connection: Connection) throws {
         try connection.statement("INSERT OR REPLACE INTO notices(id, code, text) VALUES(0, 'checkpoint', ?)")

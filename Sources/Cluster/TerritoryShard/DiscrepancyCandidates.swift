@@ -15,7 +15,7 @@ struct DiscrepancyCandidates {
     fileprivate var records: [Int64: Int] = [:]
     fileprivate var version = 0
     fileprivate var versionAtReset = 0
-    fileprivate var rules: [Int] = []
+    fileprivate var editions = 0
 
     mutating func insert(_ openings: [Int64]) {
         version += 1
@@ -36,13 +36,13 @@ extension TerritoryStore {
         fileprivate let version: Int
     }
 
-    /// - Parameter rules: versions of the law on which a merge depends. A change makes all amended records candidates.
+    /// - Parameter editions: number of enacted editions. A change makes all amended records candidates.
     package func discrepancyCandidates(
-        after address: LogAddress, limit: Int, rules: [Int]
+        after address: LogAddress, limit: Int, editions: Int
     ) throws(StorageError) -> CandidatePage {
         let known = disputable.withLock { candidates in
-            if candidates.rules != rules { candidates.reset() }
-            candidates.rules = rules
+            if candidates.editions != editions { candidates.reset() }
+            candidates.editions = editions
             return candidates
         }
         let listed = known.records.keys.filter { $0 > address.packed && $0 <= known.frontier }.sorted().prefix(limit)
@@ -54,7 +54,7 @@ extension TerritoryStore {
                 candidates.frontier = last.packed
                 candidates.insert(new.map(\.packed))
             }
-            return candidates.rules == rules ? candidates.version : -1
+            return candidates.editions == editions ? candidates.version : -1
         }
         return CandidatePage(openings: listed.map { LogAddress(packed: $0) } + new, version: version)
     }

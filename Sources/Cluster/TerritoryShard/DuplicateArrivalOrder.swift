@@ -4,7 +4,7 @@ import Storage
 /// Arrival order of this territory's duplicates of one card, if another entry opened their record.
 ///
 /// A retry returns the number of the first duplicate. Startup indexes one log at a time, so it needs this order to find
-/// that duplicate. The table is created with its first row, and older versions ignore it.
+/// that duplicate. The table is created with its first row.
 struct DuplicateArrivalOrder {
     let connection: Connection
 

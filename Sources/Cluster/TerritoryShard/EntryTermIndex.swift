@@ -6,8 +6,7 @@ import Wire
 
 /// Writes the `RecordTerm` bitmaps of a shard. An opening has the terms of all entries that are linked with it.
 ///
-/// The table is no schema step, so an earlier release can still open the file. Triggers mark changed entries as
-/// pending, also while that release writes.
+/// Triggers mark changed entries as pending.
 struct EntryTermIndex {
     let connection: Connection
 
@@ -15,7 +14,7 @@ struct EntryTermIndex {
     private static let stepWords = 8
     private static let pending = RecordTerm.pending.number
 
-    /// A repair by an earlier release drops the triggers, and the table is then out of date.
+    /// A stored shard can have lost the triggers in a repair. The table is then out of date.
     static func exists(_ connection: Connection) throws -> Bool {
         try connection.holds("SELECT 1 FROM sqlite_schema WHERE name = 'entry_added'")
     }

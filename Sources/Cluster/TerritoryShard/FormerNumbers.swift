@@ -65,29 +65,6 @@ struct FormerNumbers {
         guard try held.next() else { return false }
         return try LogRows.digest(connection, seat: seat, of: origin.at).bytes == origin.digest
     }
-
-    /// True if a program of an older level has set entries aside. Their numbers are not in the table yet.
-    static func areUnread(_ connection: Connection) throws -> Bool {
-        return try connection.holds("SELECT 1 FROM aside WHERE seat IS NULL LIMIT 1")
-    }
-
-    /// Reads the entries that a program of an older level has set aside.
-    func readOlder(formers: [LogCopyProgress]) throws {
-        let select = try connection.statement(
-            "\(QuarantineRows.columns) FROM aside WHERE seat IS NULL ORDER BY id LIMIT 1000")
-        let update = try connection.statement("UPDATE aside SET seat = ? WHERE id = ?")
-        while true {
-            var rows: [QuarantineEntry] = []
-            while try select.next() { rows.append(try QuarantineRows.read(select, connection)) }
-            select.reset()
-            if rows.isEmpty { return }
-            for var row in rows {
-                row.seat = seat.number(of: row.at.author, formers) ?? 0
-                if let entry = try? EntryCodec.decode(row.bytes) { try insert(row, entry) }
-                try update.run(Int64(row.seat), row.row)
-            }
-        }
-    }
 }
 
 extension QuarantineEntry {

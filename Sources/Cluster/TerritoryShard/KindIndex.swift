@@ -1,8 +1,7 @@
 package import Records
 package import Storage
 
-/// Index of the documents in the territory's logs by kind. It is no schema step, so an earlier release can still open
-/// the file. No query names it, so a read-only shard works without it.
+/// Index of the documents in the territory's logs by kind. No query names it, so a read-only shard works without it.
 enum KindIndex {
     /// The kind's bits in a `ProvisionalKey`.
     fileprivate static let kind = "number >> 40 & 4095"

@@ -7,7 +7,7 @@ import Wire
 /// Decisions that the centre has lost and must get back. The node reports them until the centre has decided them again.
 /// Meanwhile, lost editions and limits of access stay in force here (`NationLaw.keep(lost:)`).
 ///
-/// They are rows of `decisions` under author 0, because an older program must still be able to read the shard.
+/// They are rows of `decisions` under author 0.
 enum LostActs {
     /// Address after the last one of author 0.
     static let end: Int64 = 1 << 40

@@ -7,7 +7,7 @@ package import Vault
 
 /// Facts about the logs that other nodes of the territory write. The table `former` has the progress of their copies.
 ///
-/// The table is created with its first row, at level 5. So the shard of a territory with one node keeps its format.
+/// The table is created with its first row.
 struct OtherLogRows {
     let connection: Connection
 

@@ -39,7 +39,6 @@ package final class QuarantineMover: Sendable {
     private let store: TerritoryStore
     private let blind: BlindIndexKey
     private let catalogue: @Sendable () -> Catalogue
-    private let level: @Sendable () -> Level
     private let damage: Judging
     private let open: Opening
     private let seal: Sealing
@@ -51,13 +50,12 @@ package final class QuarantineMover: Sendable {
 
     package init(
         store: TerritoryStore, blind: BlindIndexKey, catalogue: @escaping @Sendable () -> Catalogue,
-        level: @escaping @Sendable () -> Level, damage: @escaping Judging = { _, _, _ in nil },
+        damage: @escaping Judging = { _, _, _ in nil },
         open: @escaping Opening, seal: @escaping Sealing
     ) {
         self.store = store
         self.blind = blind
         self.catalogue = catalogue
-        self.level = level
         self.damage = damage
         self.open = open
         self.seal = seal
@@ -192,13 +190,11 @@ package final class QuarantineMover: Sendable {
     }
 
     /// Returns the places of a document up to now, so that the centre finds it by the numbers that it had there.
-    /// Centres below level 4 cannot read them.
     private func formerPlaces(
         of document: DocumentEntry, _ entry: Entry, _ row: QuarantineEntry, _ root: RootEntry
     ) throws(StorageError) -> [FormerPlace] {
-        guard level() >= .fourth else { return [] }
         var places = Set(try store.aside.waitingPlaces(of: root) + entry.formerPlaces + [row.place(of: document)])
-        // A program of an older level has moved the document here without naming its first place.
+        // A stored entry can have been moved here without naming its first place.
         if entry.formerPlaces.isEmpty, let first = entry.origin, let place = try store.aside.place(at: first) {
             places.insert(place)
         }

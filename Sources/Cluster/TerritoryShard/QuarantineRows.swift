@@ -77,25 +77,6 @@ package struct QuarantineEntries {
         }
     }
 
-    /// Stores the stamps and numbers of waiting entries that an earlier release could not decode. Without its stamp, a
-    /// correction would move before the values that it replaces.
-    func completeUndecoded() throws(StorageError) {
-        let rows = try file.read { connection in
-            try connection.rows("\(QuarantineRows.columns) FROM aside WHERE stamp = 0 AND moved IS NULL") {
-                try QuarantineRows.read($0, connection)
-            }
-        }
-        let decoded = rows.compactMap { row in (try? EntryCodec.decode(row.bytes)).map { (row, $0) } }
-        guard !decoded.isEmpty else { return }
-        try file.transaction { connection in
-            for (row, entry) in decoded {
-                try connection.statement("UPDATE aside SET stamp = ? WHERE id = ?")
-                    .run(Int64(bitPattern: entry.stamp.bits), row.row)
-                try FormerNumbers(connection: connection, seat: seat).insert(row, entry)
-            }
-        }
-    }
-
     /// Returns the blocks of entries that must still be moved and whose keys the keyring has deleted.
     package func blocksWithoutKey(in keyring: Keyring) throws(StorageError) -> [Keyring.Block] {
         let deleted = try keyring.deleted()

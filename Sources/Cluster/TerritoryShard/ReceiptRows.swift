@@ -80,7 +80,7 @@ enum ReceiptRows {
         WHERE length(serials) > 4 AND lowest < ?1 AND lowest >= ?2 << 32 ORDER BY lowest DESC
         """
 
-    /// The index is no schema step, so an earlier release can still open the file.
+    /// `ShardMigration` creates the index.
     static let batchIndex = "CREATE INDEX IF NOT EXISTS receipts_of_batch ON receipts(lowest) WHERE length(serials) > 4"
 
     /// Tables with rows that depend on an entry of the centre's own log.

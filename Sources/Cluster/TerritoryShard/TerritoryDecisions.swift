@@ -63,10 +63,12 @@ extension TerritoryStore {
         let count = verified?.count(in: all.map(\.decision)) ?? 0
         nation.prepare(for: all.map(\.decision))
         for (place, received) in all.enumerated() {
-            let hadEffect = received.refused == nil
             do throws(NationLaw.Refusal) {
-                try nation.take(received.decision, proven: true, isVerified: hadEffect && place < count)
-                guard received.refused != nil else { continue }
+                guard received.refused != nil else {
+                    try nation.replay(received.decision, isVerified: place < count)
+                    continue
+                }
+                try nation.takeFromCentre(received.decision)
                 accepted.append((received.at, nil))
                 if case .editionEnacted = received.decision.matter { hasLateEdition = true }
             } catch {

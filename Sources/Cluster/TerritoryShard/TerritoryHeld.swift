@@ -35,7 +35,7 @@ extension TerritoryStore {
         }
     }
 
-    /// The index is no schema step, so an earlier release can still open the file.
+    /// `ShardMigration` creates the index.
     static let noticeIndex = "CREATE INDEX IF NOT EXISTS notices_of_record ON notices(text)"
 
     /// True if this territory no longer receives the later entries of an entry's record.

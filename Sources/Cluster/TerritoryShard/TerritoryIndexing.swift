@@ -40,7 +40,7 @@ package struct TerritoryIndexing: Sendable {
         if store.recovered.mustRebuildIndex { try NodeIndex.remove(path: path) }
         let index = try NodeIndex(path: path, owner: owner, limits: limits)
         if store.growingLogs.contains(where: { index.indexedUpTo($0.author) > $0.index }) { try index.clear() }
-        // Earlier releases indexed other terms, so lookups would miss their entries.
+        // With terms of another version, lookups would miss entries.
         if index.hasRowsOfEarlierRelease { try index.clear() }
         let file = store.file
         index.makeStoreDurable = { () throws(StorageError) in try makeDurable(file) }

@@ -123,6 +123,10 @@ package enum TerritorySchema {
                 PRIMARY KEY(number, at, digest)) WITHOUT ROWID;
             CREATE INDEX former_number_of_document ON former_number(at, digest);
             """,
+            """
+            -- Changes no table. It makes release 7 refuse the store, because the entries from here on follow the law of
+            -- release 8. Each major release needs a step.
+            """,
         ])
 }
 

@@ -25,7 +25,6 @@ package final class TerritoryStore: Sendable {
     package let toldIndex: EntryIndex
     private let toldMark: AcknowledgedIndexFile
     let hasTermIndex: Bool
-    private let level: LevelInForce
     private let memory: Mutex<TerritoryWriter.Memory>
     private let logs: Mutex<[LogCopyProgress]>
 
@@ -37,14 +36,11 @@ package final class TerritoryStore: Sendable {
     /// - Parameters:
     ///   - path: path of `store.sqlite`. The file `told` beside it holds the `AcknowledgedIndexFile`.
     ///   - formers: logs of the territory's earlier seats; empty for the first seat.
-    ///   - level: level of the centre's group.
     ///   - isReadOnly: true for a command that only reads: no node has the shard open, and the file stays unchanged.
     package init(
-        path: String, seat: TerritorySeat, formers: [FormerLog] = [], level: LevelInForce = LevelInForce(),
-        isReadOnly: Bool = false
+        path: String, seat: TerritorySeat, formers: [FormerLog] = [], isReadOnly: Bool = false
     ) throws(StorageError) {
         self.seat = seat
-        self.level = level
         let owner = FileOwner(cluster: seat.cluster, node: "territory \(seat.territory)")
         let file = try DatabaseFile(
             path: path, schema: TerritorySchema.schema, owner: owner, durability: .durable, isReadOnly: isReadOnly)
@@ -61,19 +57,7 @@ package final class TerritoryStore: Sendable {
         }
         self.memory = Mutex(memory)
         logs = Mutex(state.formers)
-        if try file.read(FormerNumbers.areUnread) {
-            try file.transaction { try FormerNumbers(connection: $0, seat: seat).readOlder(formers: state.formers) }
-        }
-        if !isReadOnly { try QuarantineEntries(file: file, seat: seat).completeUndecoded() }
-        if !isReadOnly, try file.read(KindIndex.isMissing) {
-            try file.transaction(synced: false) { try KindIndex.make($0) }
-        }
-        if !isReadOnly, try !file.read(EntryTermIndex.exists) {
-            try file.transaction(synced: false) { try EntryTermIndex(connection: $0).create() }
-        }
-        for index in [ReceiptRows.batchIndex, Self.noticeIndex] where !isReadOnly {
-            try file.transaction(synced: false) { try $0.execute(index) }
-        }
+        try ShardMigration(file: file, seat: seat).run(formers: state.formers, isReadOnly: isReadOnly)
         hasTermIndex = try file.read(EntryTermIndex.exists)
         toldIndex = toldMark.lastAcknowledged(by: seat.author.number)
         recovered = state
@@ -91,10 +75,7 @@ package final class TerritoryStore: Sendable {
             var writer = try TerritoryWriter(connection, seat: seat, memory: before)
             for entry in turn.appended { try writer.append(entry) }
             for item in turn.taken {
-                // Below level 4, documents that the centre has lost stay lost.
-                if case .givenUp(let last) = item, level.current >= .fourth {
-                    try writer.setAsideDocuments(ofCentreAfter: last)
-                }
+                if case .givenUp(let last) = item { try writer.setAsideDocuments(ofCentreAfter: last) }
                 try writer.take(item)
             }
             for row in turn.moved { try writer.save(row) }

@@ -94,7 +94,6 @@ struct SeatTests {
 
     @Test func aNewSeatEndsOnlyTheLogThatAsked() throws {
         var registry = registry([2: "KZ-75", 4: "KZ-75", 5: "KZ-75"])
-        registry.replacesSeatsIndividually = true
         let all = [2, 4, 5].map { AuthorNumber($0) }
         for author in all {
             #expect(try reseat(registry, former: author) == .new(replacing: [author]))
@@ -106,19 +105,6 @@ struct SeatTests {
         #expect(refusal(registry, former: all[0])?.code == "succeeded")
         #expect(refusal(registry, former: all[1])?.code == "closed")
         #expect(registry.orphans(of: "KZ-75") == [all[1]])
-    }
-
-    @Test func belowLevelFiveANewSeatReplacesEveryAuthorOfTheTerritoryThatHasNoSuccessor() throws {
-        var registry = registry([2: "KZ-75", 3: "KZ-10", 4: "KZ-75", 5: "KZ-75"])
-        registry.authors[AuthorNumber(2)]?.successor = AuthorNumber(4)
-        #expect(try reseat(registry, former: AuthorNumber(5)) == .new(replacing: [AuthorNumber(4), AuthorNumber(5)]))
-    }
-
-    @Test func belowLevelFiveAnOlderCopyOfANodeGetsNoSeatOnceANewerAuthorExists() {
-        let registry = registry([2: "KZ-75", 4: "KZ-75"])
-        #expect(
-            refusal(registry)
-                == Registry.Refusal("succeeded", "KZ-75 goes on under author 4: this copy of its node is fenced"))
     }
 
     @Test func anAuthorThatHasASuccessorGetsNoSeat() {

@@ -103,13 +103,8 @@ package final class TestCluster {
 
     /// Creates and starts a centre.
     ///
-    /// - Parameters:
-    ///   - level: level at which the cluster begins and its centre is held; nil for the program's highest.
-    ///   - environment: environment in which the centre is created and started.
-    package init(
-        centreDirectory: String? = nil, level: Int? = nil, environment: [String: String] = [:]
-    ) throws {
-        let hold = level.map { ["--highest-level", "\($0)"] } ?? []
+    /// - Parameter environment: environment in which the centre is created and started.
+    package init(centreDirectory: String? = nil, environment: [String: String] = [:]) throws {
         folder = try TemporaryFolder()
         centreAddress = "127.0.0.1:\(try Ports.free())"
         centre = Seat(name: "centre-1", directory: centreDirectory ?? folder.path("centre-1"))
@@ -117,9 +112,8 @@ package final class TestCluster {
             [
                 "node", "init", "--role", "centre", "--data", centre.directory, "--name", "centre-1", "--listen",
                 centreAddress,
-            ] + hold, environment: environment)
+            ], environment: environment)
         guard made.status == 0 else { throw Child.Failure(description: "\(made)") }
-        centre.extra = hold
         centre.environment = environment
         try centre.start()
     }

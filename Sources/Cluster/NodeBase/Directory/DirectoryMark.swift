@@ -10,7 +10,7 @@ package import Storage
 /// restored beside the file of a later start does not match either.
 ///
 /// A snapshot of btrfs or ZFS keeps inodes and times. There the file also names its volume, and a snapshot is another
-/// volume. Files of earlier programs name none.
+/// volume. A stored file can lack the volume.
 ///
 /// Two cases stay undetected: a restored image of a whole file system, and files that were overwritten in place, with
 /// their old times, by a copy made since the last mark. So a node of the centre renews its mark while it runs. A

@@ -9,7 +9,6 @@ package import Vault
 package enum NodeCertificates {
     /// Name of the private key in the keyring. The key is in PEM.
     static let keyName = "tls key"
-    private static let keyLimit = 1 << 16
 
     /// Stores the key and the certificates of a new node.
     package static func save(
@@ -51,27 +50,6 @@ package enum NodeCertificates {
         let files = try OpenedFiles.open(OpenOptions(directory: directory, secretFile: secretFile), isReadOnly: true)
         defer { try? files.keyring.close() }
         return try identity(files)
-    }
-
-    /// Moves the private key that an earlier release has left in clear into the keyring. The clear file is deleted only
-    /// when the keyring has the key on its disk.
-    package static func sealKey(_ files: OpenedFiles) throws(StorageError) {
-        // Earlier releases stored a key of its own with this certificate. The node signs another one for its own key.
-        let api = try SmallFile.read(files.directory.apiCertificate, limit: keyLimit) ?? []
-        if String(decoding: api, as: UTF8.self).contains("PRIVATE KEY") {
-            try SmallFile.erase(files.directory.apiCertificate)
-        }
-        guard SmallFile.exists(files.directory.clearKey) else { return }
-        if let key = try clearKey(files.directory) { try files.keyring.store(key, name: keyName) }
-        try SmallFile.erase(files.directory.clearKey)
-    }
-
-    /// Returns the private key that is in clear; nil if there is none. It is the newer one if the keyring has a key,
-    /// too, because an earlier release can have replaced it.
-    private static func clearKey(_ directory: NodeDirectory) throws(StorageError) -> [UInt8]? {
-        let key = try SmallFile.read(directory.clearKey, limit: keyLimit) ?? []
-        // An interrupted deletion leaves zeros.
-        return key.allSatisfy { $0 == 0 } ? nil : key
     }
 
     /// Returns the public keys of the authorities that this node trusts. They sign heads, and receipts on files.

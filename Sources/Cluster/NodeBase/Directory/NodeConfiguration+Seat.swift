@@ -19,9 +19,8 @@ extension NodeConfiguration {
             "The centre has the log of author \(author), which \(copy) continues. This node lacks that log, because it "
                 + "joined without --rebuild, beside that node. Nothing was changed.",
             remedy: """
-                Join a new node in an empty directory with `esep node join --replace \(other.name)`. Below level 5, \
-                use `esep node join --rebuild` after the other nodes have sent their cards. Then run `esep node adopt` \
-                for the new node, before its first start.
+                Join a new node in an empty directory with `esep node join --replace \(other.name)`. Then run \
+                `esep node adopt` for the new node, before its first start.
                 """, field: "copy")
     }
 

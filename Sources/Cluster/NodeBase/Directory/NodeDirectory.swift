@@ -1,7 +1,6 @@
 import Contract
 package import Foundation
 import Glibc
-package import Law
 package import Storage
 package import Uplink
 import Vault
@@ -25,7 +24,7 @@ package struct NodeDirectory: Sendable {
     package var epochSlot: String { path("epoch.slot") }
     /// Default file of the operator's secret. This file and `epochSlot` together open the keyring.
     package var secret: String { path("secret") }
-    /// Private key of the node in clear. Only earlier releases use this file: see `NodeCertificates.sealKey`.
+    /// Private key of the node in clear, which a stored directory can have: see `NodeCertificates.sealKey`.
     package var clearKey: String { path("tls/key.pem") }
     /// Mark that the store was created. If the store is missing later, the directory is damaged and not new.
     package var storeMark: String { path("store.made") }
@@ -129,15 +128,14 @@ package struct NodeConfiguration: Codable, Sendable, Equatable {
     package var partner: String?
     /// Address at which the node serves `/v1`, in addition to its socket.
     package var http: String?
-    /// Routes that the network API serves, as in `NodeIdentity.Routes`. Absent in directories of the first release,
-    /// which means all.
+    /// Routes that the network API serves, as in `NodeIdentity.Routes`. Absent means all.
     package var httpRoutes: String?
     /// Names for the certificate of the network API, as the operator gave them. Only at the centre.
     package var httpNames: [String]?
     /// Names of the CAs that this member has used or inherited, the oldest first (`CertificateNames`).
     package var httpAuthorityNames: [[String]]?
     /// Authority that signs for the network API, as the operator chose it. Absent means the limited one, except in
-    /// clusters that release 3.0 or an earlier one made. Only at the centre.
+    /// clusters whose own authority does not allow one. Only at the centre.
     package var httpAuthority: SigningAuthority?
     /// File of the operator's secret. Nil means `secret` in the node's directory.
     package var secretFile: String?
@@ -154,19 +152,11 @@ package struct NodeConfiguration: Codable, Sendable, Equatable {
     /// Number of recoveries of the centre after a lost quorum, as a territory knows it. The territory ignores nodes of
     /// the centre with a lower number.
     package var centreGeneration: UInt32?
-    /// Last program that has opened the directory, such as `esep 3.0.0`. Absent after an earlier release.
+    /// Last program that has opened the directory, such as `esep 8.0.0`. A stored file can lack it.
     package var program: String?
-    /// Highest level at which a territory's node has worked. Absent means the first level.
-    package var centreLevel: UInt32?
-    /// Level of the centre when a territory's node joined. Absent from the node's first start on.
-    package var joinedLevel: UInt32?
-    /// Level of the last `esep cluster config --level` that has reached this node.
-    package var decidedLevel: UInt32?
-    /// Cards and rules with which the cluster began. They hold until the centre works at level 4, and later for
-    /// territories with an older program. Equal at all nodes; absent in clusters of release 0.1.0.
-    package var catalogueLevel: UInt8?
-    /// `catalogueLevel` of release 3.0.0, and of new clusters.
-    package static let releasedCatalogue: UInt8 = 3
+    /// Members of stored files that this program never reads. They are written back unchanged: if an upgrade fails
+    /// before the store is migrated, the release that wrote them can start again.
+    private var centreLevel, joinedLevel, decidedLevel, catalogueLevel: UInt32?
     /// True at a node of the centre that has joined, but does not have the group's keys yet.
     package var awaitsKeys: Bool?
     /// Bytes of applied proposals after which a node of the centre cuts its Raft log. Absent means 2 MiB.
@@ -213,18 +203,10 @@ package struct NodeConfiguration: Codable, Sendable, Equatable {
 
     /// Routes that the network API serves.
     package var routes: NodeIdentity.Routes { httpRoutes.flatMap { .init(rawValue: $0) } ?? .all }
-
-    package var beginning: ReleasedLaw.Beginning { ReleasedLaw.Beginning(catalogueLevel: catalogueLevel) }
 }
 
 extension NodeDirectory {
     package var lastBackup: String { root.appendingPathComponent("backup.json").path }
-
-    /// Deletes the copy of the store that an interrupted backup of release 3 has left.
-    func removeBackupCopy() {
-        let copy = root.appendingPathComponent("store.backup").path
-        for suffix in ["", "-wal", "-shm", "-journal"] { unlink(copy + suffix) }
-    }
 }
 
 extension NodeError {

@@ -2,7 +2,6 @@ import Contract
 import Foundation
 package import Storage
 package import Vault
-package import Wire
 
 /// Opened and locked directory of a node, with its configuration and keys.
 package struct OpenedFiles: Sendable {
@@ -15,8 +14,8 @@ package struct OpenedFiles: Sendable {
     /// True at a node of the centre that has joined, but was not added to the group yet. Only members get the group's
     /// keys, so the node draws a search key at each start. It accepts no entries, so the key is never used.
     package let awaitsKeys: Bool
-    /// Highest level that this node supports at its start. `LevelInForce` has the present one.
-    package let highest: Level
+    /// As `OpenOptions.waitsForAbsentVoters`.
+    package let waitsForAbsentVoters: Bool
     /// As `OpenOptions.doesOwnWork`.
     package let doesOwnWork: Bool
     /// File of the operator's secret that this start was given. The file that `node.json` names can be closed to the
@@ -47,10 +46,8 @@ package struct OpenedFiles: Sendable {
                 .damaged, "\(directory.configuration) cannot be read: \(error).",
                 remedy: "Restore the file that `esep node init` or `esep node join` wrote.")
         }
-        let lowest = max(.oldest, configuration.decided)
-        let highest = options.highestLevel.map { min(max(Level(number: $0), lowest), .newest) } ?? .newest
         let versions = UsedVersions(directory: directory, configuration: configuration)
-        try versions.check(highest: highest)
+        try versions.check()
         if !isReadOnly { versions.noteProgram() }
         let secret = try operatorsSecret(directory, file: options.secretFile ?? configuration.secretFile)
         return try NodeError.translating { () throws(StorageError) in
@@ -64,7 +61,7 @@ package struct OpenedFiles: Sendable {
             }
             return OpenedFiles(
                 directory: directory, configuration: configuration, lock: lock, keyring: keyring,
-                blind: BlindIndexKey(blind), awaitsKeys: awaitsKeys, highest: highest,
+                blind: BlindIndexKey(blind), awaitsKeys: awaitsKeys, waitsForAbsentVoters: options.waitsForAbsentVoters,
                 doesOwnWork: options.doesOwnWork, givenSecretFile: options.secretFile)
         }
     }
@@ -122,7 +119,7 @@ extension NodeError {
         switch error {
         case .full: code = .readOnly
         case .locked: code = .conflict
-        case .foreign, .newer, .outdated, .heldBack, .unsafeSettings, .sumTooLarge: code = .refused
+        case .foreign, .newer, .outdated, .unsafeSettings, .sumTooLarge: code = .refused
         case .wrongSecret: code = .forbidden
         case .damaged, .deletedIndex, .damagedLog, .shortLog, .failedSync: code = .damaged
         case .incompleteIndex, .derivingPersons: code = .starting

@@ -14,16 +14,13 @@ package struct BlockSealer {
     private let leaves: LeafCounter
     private let salt: UInt64
     private let dictionaries: BlockDictionaries
-    private let level: LevelInForce
     private var tree: KeyTree
     /// Dictionary of the last document. Most documents of a stream have the same kind.
     private var last: (kind: CardKind, edition: Day, dictionary: LZ4Dictionary)?
 
     package init(
-        author: AuthorNumber, tree: KeyTree, salt: UInt64, leaves: LeafCounter, dictionaries: BlockDictionaries,
-        level: LevelInForce
+        author: AuthorNumber, tree: KeyTree, salt: UInt64, leaves: LeafCounter, dictionaries: BlockDictionaries
     ) {
-        self.level = level
         self.author = author
         self.dictionaries = dictionaries
         self.tree = tree
@@ -75,8 +72,7 @@ package struct BlockSealer {
             recordHigh: record.high, recordLow: record.low, author: author.number, slot: slot)
         do {
             let sealed = try Sealing.seal(
-                LZ4Block.compress(raw, dictionary: dictionary), key: key, leaf: leaf, salt: salt, at: place,
-                cipher: level.current.blockCipher)
+                LZ4Block.compress(raw, dictionary: dictionary), key: key, leaf: leaf, salt: salt, at: place)
             return SealedBlock(leaf: leaf, slot: slot, rawLength: UInt32(raw.count), sealed: sealed)
         } catch {
             preconditionFailure("encrypting block \(leaf) of author \(author.number) failed: \(error)")

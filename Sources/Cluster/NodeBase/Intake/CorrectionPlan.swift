@@ -19,8 +19,7 @@ struct CorrectionPlan {
     /// Fields whose whole content is written, also where it does not change.
     private var restated: Set<FieldNumber> = []
 
-    /// - Parameter canOverwriteLists: false below level 7, where the record keeps a contested list.
-    init(_ correction: CheckedDocument, of record: ShownRecord, isOfSender: Bool, canOverwriteLists: Bool) {
+    init(_ correction: CheckedDocument, of record: ShownRecord, isOfSender: Bool) {
         (self.correction, self.record, document) = (correction, record, correction)
         version = isOfSender ? SenderVersion(before: correction, in: record.documents) : nil
         let repeated = version?.fields(repeatedBy: correction)
@@ -37,7 +36,7 @@ struct CorrectionPlan {
                 continue
             }
             if isWholeCard, stated[list] != Set(held) { contested.insert(list) }
-            if contested.contains(list), !canOverwriteLists { kept.insert(list) } else { restated.insert(list) }
+            restated.insert(list)
         }
         for field in correction.kind.fields where !field.isSet && kept.contains(field.number) {
             // A stated severity belongs to the card's new articles, and not to those of an officer.
@@ -50,7 +49,7 @@ struct CorrectionPlan {
         // A stated value does not follow a changed article.
         document.changes.removeAll { [kept] in kept.contains($0.field) }
         // Two differences from one list would merge into a list that nobody has stated.
-        for list in correction.wholeLists where canOverwriteLists && !kept.contains(list) {
+        for list in correction.wholeLists where !kept.contains(list) {
             guard correction.kind.placement(of: list) == .clear, shown[list]?.isDiscrepancy != true else { continue }
             if record.mayLackCorrections || stated[list] != Set(shown.elements(of: list)) { restated.insert(list) }
         }

@@ -2,7 +2,7 @@ import Law
 
 extension CheckedDocument {
     /// Returns a field that says what was decided, if this correction changes it and no digest would reopen the step:
-    /// the step is from below level 5, or is never reopened. Role, place and second officer are judged only for new
+    /// the stored step has no digest, or is never reopened. Role, place and second officer are judged only for new
     /// steps.
     ///
     /// - Parameter before: values of the record. A card that is sent again states them, too.

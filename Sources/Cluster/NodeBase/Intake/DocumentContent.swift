@@ -58,7 +58,7 @@ package struct DocumentContent: Hashable {
     }
 
     /// Returns true if this content of a stored entry is that of a document. Values that the program derives do not
-    /// count: a correction gets some from its record, and an earlier release derived fewer.
+    /// count: a correction gets some from its record, and a stored entry can have fewer.
     package func isRepeated(by document: CheckedDocument) -> Bool {
         let sent = DocumentContent(of: document)
         let stored = Set(counts.keys.map(\.field))

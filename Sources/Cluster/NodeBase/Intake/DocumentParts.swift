@@ -8,10 +8,8 @@ struct DocumentParts {
     private(set) var clear: [Write] = []
     private(set) var blocks: [(slot: UInt16, plain: BlockPlain)] = []
 
-    /// - Parameters:
-    ///   - content: digest of the document's canonical bytes. It is stored in block 0, which every document has.
-    ///   - hidesNumbers: true to encrypt the numbers of cases and acts, too.
-    init(_ writes: some Collection<Write>, of kind: CardKind, content: Digest, signature: [UInt8], hidesNumbers: Bool) {
+    /// - Parameter content: digest of the document's canonical bytes. Block 0 stores it, and always exists.
+    init(_ writes: some Collection<Write>, of kind: CardKind, content: Digest, signature: [UInt8]) {
         clear.reserveCapacity(writes.count)
         var bySlot: [(slot: UInt16, writes: [Write])] = [(0, [])]
         var elements: [FieldNumber: UInt16] = [:]
@@ -19,7 +17,7 @@ struct DocumentParts {
             let slot: UInt16
             switch Self.placement(of: write, in: kind) {
             case .clear:
-                guard hidesNumbers, write.value != nil, kind.writtenNumbers.contains(write.field) else {
+                guard write.value != nil, kind.writtenNumbers.contains(write.field) else {
                     clear.append(write)
                     continue
                 }

@@ -20,7 +20,6 @@ package struct Drafter {
     private let senders: SenderChecking
     /// Context of the next check. Only region and time differ between documents.
     private var context: CheckContext
-    private let level: LevelInForce
     /// Generation of the law that this drafter applies.
     let generation: Int
     private var isSealing = true
@@ -68,8 +67,7 @@ package struct Drafter {
         var isReferring: Bool { if case .draft(_, .some, _) = self { true } else { false } }
     }
 
-    /// - Parameter level: level that all nodes of the centre support.
-    package init(law: NationLaw, sealer: BlockSealer, blind: BlindIndexKey, territory: String?, level: LevelInForce) {
+    package init(law: NationLaw, sealer: BlockSealer, blind: BlindIndexKey, territory: String?) {
         checker = Checker(catalogue: law.catalogue)
         let senders = SenderChecking(senders: law.senders, own: territory ?? AuthorName.centre.place)
         self.senders = senders
@@ -84,7 +82,6 @@ package struct Drafter {
         self.sealer = sealer
         self.blind = blind
         self.territory = territory
-        self.level = level
     }
 
     /// Checks and drafts one document.
@@ -195,8 +192,7 @@ package struct Drafter {
         let (submitted, dated) = (document, document.datingArticles(correcting: values))
         let misdated = dated.problems.filter { $0.severity == .error }
         if !misdated.isEmpty { return .refused(misdated) }
-        let plan = CorrectionPlan(
-            dated.document, of: record, isOfSender: opening == nil, canOverwriteLists: level.current >= .seventh)
+        let plan = CorrectionPlan(dated.document, of: record, isOfSender: opening == nil)
         var document = plan.document
         document.warnings += dated.problems + record.warnings(about: dated.document, plan)
         if let field = document.fixedField(changedFrom: values) { return .refused([.stepMoved(field.path)]) }
@@ -220,7 +216,7 @@ package struct Drafter {
             }
             writes = record.listingSeen(after: writes, withCorrections: false)
             // The centre sees only entries that stay where they are.
-            if territory != nil, level.current >= .fifth { writes = record.names.added(to: writes) }
+            if territory != nil { writes = record.names.added(to: writes) }
             let marks = choice(of: opening, after: writes, onlyNames: onlyNames)
             let drafted = draft(document, act: .correct, target: target, writes: writes + marks, values: writes.values)
             guard case .draft(let draft, _, let warnings) = drafted, territory != nil, !onlyNames else {
@@ -273,7 +269,7 @@ package struct Drafter {
     private func choice(of opening: LogAddress?, after writes: [Write], onlyNames: Bool = false) -> [Write] {
         guard let opening, territory == nil else { return [] }
         let place = (writes.map(\.place).max() ?? 0) + 1
-        let places = onlyNames && level.current >= .fifth ? [Dot.placeOfCleaning, .max] : [.max]
+        let places = onlyNames ? [Dot.placeOfCleaning, .max] : [.max]
         let dots = places.map { Dot(at: opening, place: $0) }
         return [Write(field: RecordField.cancelled, place: place, value: nil, replaces: dots)]
     }
@@ -302,8 +298,7 @@ package struct Drafter {
         let identity = Self.identity(sender: document.sender, document: document.document)
         let content = Digest.of(document.canonical)
         let parts = DocumentParts(
-            writes, of: document.kind, content: content, signature: isSigned(document) ? [1] : [],
-            hidesNumbers: level.current >= .fourth)
+            writes, of: document.kind, content: content, signature: isSigned(document) ? [1] : [])
         do throws(WireError) {
             if document.mayExceedEntryLimits { try parts.verify() }
         } catch {
@@ -334,7 +329,7 @@ package struct Drafter {
     /// Returns true if the signature of the sender was verified. A document without a valid one is refused if the
     /// sender has a certificate.
     private func isSigned(_ document: CheckedDocument) -> Bool {
-        level.current >= .fourth && senders.standing(document.sender) == .certified
+        senders.standing(document.sender) == .certified
     }
 
     /// Seals the notes of an access entry.
@@ -342,13 +337,12 @@ package struct Drafter {
         try sealer.seal(notes)
     }
 
-    /// Seals the notes of an access entry. Search terms that can name a person get a key of their own. Nodes of an
-    /// older level can read only one block.
+    /// Seals the notes of an access entry. Search terms that can name a person get a key of their own.
     package mutating func seal(
         _ notes: [Write], of action: String
     ) throws(StorageError) -> (notes: SealedBlock, terms: SealedBlock?) {
         let terms = notes.filter { $0.field == AccessNote.terms }
-        guard level.current >= .third, AccessEntry.searches.contains(action), !terms.isEmpty else {
+        guard AccessEntry.searches.contains(action), !terms.isEmpty else {
             return (try seal(notes), nil)
         }
         return (
@@ -357,13 +351,11 @@ package struct Drafter {
         )
     }
 
-    /// Returns the values that an amending document states about itself. A centre of release 0.1.0 reads reason and
-    /// official only.
+    /// Returns the values that an amending document states about itself.
     private func notes(of document: CheckedDocument) -> [FieldValue] {
-        let keepsProofs = level.current > .first
-        return document.values.filter { value in
+        document.values.filter { value in
             guard let field = document.kind.field(value.field) else { return false }
-            return Self.isReason(field) || keepsProofs && field.provesAmendment
+            return Self.isReason(field) || field.provesAmendment
         }
     }
 

@@ -5,8 +5,7 @@ package import Roles
 /// Contradiction between a document and a record that it refers to.
 package struct ReferenceContradiction: Sendable {
     var problem: Problem
-    /// True if the document names the record by a number. Release 4 accepted such a document, so programs and files
-    /// only get a warning.
+    /// True if the document names the record by a number. Programs and files then only get a warning.
     var isByNumber: Bool
     /// True if the problem never refuses a document.
     var isAdvice: Bool

@@ -10,7 +10,7 @@ package struct ShownRecord: Sendable {
     /// True if the document id also identifies another record of this kind that is not cancelled.
     package var isAmbiguous = false
     var names = StableEntryNames()
-    /// Documents of the record; empty unless `NationLaw.detectsAllConflicts`.
+    /// Documents of the record, including hidden data.
     var documents: [ReadDocument] = []
     var hasUnreadBlocks = false
     var destroyedSlots: Set<UInt16> = []
@@ -24,7 +24,7 @@ extension ShownRecord {
     package init(_ record: RecordID, _ read: ReadRecord) {
         self.init(
             record: record, view: read.unrestricted.merged, names: StableEntryNames(read.documents),
-            documents: read.detectsAllConflicts ? read.unrestricted.documents : [],
+            documents: read.unrestricted.documents,
             hasUnreadBlocks: read.documents.contains(where: \.isUnread), destroyedSlots: read.destroyedSlots)
         for list in read.listsWithDestroyed {
             destroyedPersons[list] = view.persons(in: list).subtracting(read.merged.persons(in: list))

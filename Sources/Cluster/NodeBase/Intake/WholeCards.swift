@@ -55,7 +55,7 @@ extension ReadRecord {
     /// Returns true if a stored correction is the reduced form of this whole card.
     package func isWholeCard(_ card: CheckedDocument, storedAs stored: ReadDocument) -> Bool {
         let earlier = documents.filter { $0.entry.act.opens || $0.stamp < stored.stamp }
-        guard detectsAllConflicts, let version = SenderVersion(before: card, in: earlier),
+        guard let version = SenderVersion(before: card, in: earlier),
             let repeated = version.fields(repeatedBy: card)
         else { return false }
         let omitted = repeated.subtracting((stored.entry.writes + stored.openedWrites).map(\.field))

@@ -58,22 +58,22 @@ package struct OpenOptions: Hashable, Sendable {
     package var httpNames: [String]?
     /// Authority that signs certificates for the network API. Nil for that of the last start.
     package var httpAuthority: SigningAuthority?
-    /// Level at which the operator holds the node. Nil for the highest level of this program.
-    package var highestLevel: UInt32?
-    /// False if a leader must propose neither deferred work nor a raise of the level.
+    /// False if a leader must propose no deferred work.
     package var doesOwnWork: Bool
     /// Disks that must have a number before a territory's node gives it: 1 or 2.
     package var copies: Int
+    /// False if an upgraded member of the centre may campaign before all voters have greeted it.
+    package var waitsForAbsentVoters: Bool
 
     package init(
         directory: String, secretFile: String? = nil, peer: String? = nil, httpNames: [String]? = nil,
-        httpAuthority: SigningAuthority? = nil, highestLevel: UInt32? = nil, doesOwnWork: Bool = true,
-        copies: Int = 1
+        httpAuthority: SigningAuthority? = nil, doesOwnWork: Bool = true, copies: Int = 1,
+        waitsForAbsentVoters: Bool = true
     ) {
         self.copies = copies
         self.doesOwnWork = doesOwnWork
         self.httpAuthority = httpAuthority
-        self.highestLevel = highestLevel
+        self.waitsForAbsentVoters = waitsForAbsentVoters
         self.directory = directory
         self.secretFile = secretFile
         self.peer = peer

@@ -43,8 +43,6 @@ package protocol NodeService: Sendable {
     func requireSecondOfficer(for call: ServiceCall, role: OfficerRole) async throws(NodeError)
     /// Throws while the node can have lost the dismissal of an officer. A territory never throws.
     func requireCurrentOfficers() throws(NodeError)
-    /// Feature level of the cluster, as far as this node knows.
-    var featureLevel: UInt32 { get }
     /// Writes to the journal that a signed-in officer had no right to a request. Only logs a failure, because the
     /// request is refused in any case.
     func noteRefusal(of operation: Contract.Operation, _ caller: Caller) async

@@ -29,7 +29,7 @@ package struct ReadDocument: OpenedDocument, Sendable {
 
     package var openedWrites: [Write] { opened.flatMap(\.writes) }
 
-    /// Returns the values of sealed fields. Below level 5, some free texts were stored in clear.
+    /// Returns the values of sealed fields. Stored entries can have some free texts in clear.
     package func sealedWrites(of kind: CardKind) -> [Write] {
         entry.writes.filter { $0.value != nil && kind.placement(of: $0.field) == .text } + openedWrites
     }
@@ -100,7 +100,6 @@ package struct ReadRecord {
     let listsWithDestroyed: [FieldNumber]
     /// The documents with the hidden data; nil if nothing is hidden.
     private var whole: [ReadDocument]?
-    let detectsAllConflicts: Bool
 
     /// Returns nil if no entry opens a record, or if no edition known here has its kind.
     ///
@@ -114,7 +113,6 @@ package struct ReadRecord {
         let edition = law.catalogue.edition(on: first.entry.edition)
         guard let kind = edition.kind(first.entry.kind) else { return nil }
         self.edition = edition
-        detectsAllConflicts = law.detectsAllConflicts
         // An act can name single entries, because other records have the same id.
         let closures = law.personal.closures(of: first.entry.record, isApart: isApart).filter { closure in
             closure.parts.contains { part in
@@ -199,7 +197,7 @@ package struct ReadRecord {
 
     /// Merged record with current and shown values. Corrections refer to these.
     package var merged: Records.RecordView {
-        guard detectsAllConflicts, documents.count > 1 else { return state.view(isSet: kind.accumulates) }
+        guard documents.count > 1 else { return state.view(isSet: kind.accumulates) }
         return documents.merged(as: kind, isSuspect: \.isSuspect)
     }
 

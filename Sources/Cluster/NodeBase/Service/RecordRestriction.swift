@@ -26,7 +26,7 @@ extension ReadRecord {
         return open.map { document in
             var document = document
             document.opened.removeAll { $0.slot == SealedBlock.numbersSlot }
-            // Entries from before level 4 have the numbers in clear.
+            // Stored entries can have the numbers in clear.
             document.entry.writes.removeAll { kind.writtenNumbers.contains($0.field) }
             return document
         }

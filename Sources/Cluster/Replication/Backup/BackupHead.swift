@@ -39,14 +39,14 @@ package struct BackupHead: Codable, Hashable, Sendable {
     /// Time of the backed-up state, in milliseconds since 1970.
     package var moment: UInt64
     package var program: String
+    /// Major version whose formats the store has.
     package var level: UInt32
     /// Length of the store, and of the pieces that no earlier backup holds.
     package var bytes: UInt64
     package var newBytes: UInt64
     /// Numbers of the earlier backups whose pieces this one needs.
     package var uses: [UInt32]
-    /// Search index of the node, so that a restored node need not make it again. Nil if it was not complete, and below
-    /// level 4, because older releases do not know this member.
+    /// Search index of the node, so that a restored node need not make it again. Nil if it was not complete.
     package var index: Index?
     /// SHA-256 of the files `table` and `pieces`.
     var tableDigest: String
@@ -65,10 +65,6 @@ package struct BackupHead: Codable, Hashable, Sendable {
     }
 
     package var madeAt: String { Moments.text(milliseconds: moment) }
-
-    /// True if SQLite had found no damage in the store before the backup was written. All programs of level 4 check it,
-    /// and no earlier one.
-    package var isOfCheckedStore: Bool { Level(number: level) >= .fourth }
 
     /// Bytes that `proof` covers.
     private var provenBytes: [UInt8] {

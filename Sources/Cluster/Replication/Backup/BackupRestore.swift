@@ -359,7 +359,7 @@ extension OpenedKeys {
         if missing.contains(content.configuration.author) {
             return "is older than the node's present seat and lacks its keys"
         }
-        // Earlier releases restored a territory without the keys of other seats, with a warning.
+        // A stored backup can lack `needs`. Missing keys of other seats then cause only a warning.
         return content.needs == nil ? nil : "lacks keys that these data need"
     }
 }

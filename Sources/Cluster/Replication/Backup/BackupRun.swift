@@ -4,7 +4,7 @@ import Foundation
 import Law
 package import NodeBase
 package import Storage
-package import Wire
+import Wire
 
 /// Steps of one backup on the caller's thread: check the databases, write the data, then the keys, and delete old ones.
 package struct BackupRun: Sendable {
@@ -44,10 +44,10 @@ package struct BackupRun: Sendable {
     }
 
     /// Makes the whole backup.
-    package func make(_ held: Held, level: Level) throws -> BackupAnswer {
+    package func make(_ held: Held) throws -> BackupAnswer {
         try judge(try DatabaseCheck(held.file).run())
         var answer = BackupAnswer(state: .done)
-        try write(held, level: level, &answer) { _, _, _ in }
+        try write(held, &answer) { _, _, _ in }
         return answer
     }
 
@@ -74,7 +74,7 @@ package struct BackupRun: Sendable {
     ///   - answer: gets the result of each finished step, also if a later step throws.
     ///   - goesOn: as for `BackupWriter`.
     func write(
-        _ held: Held, level: Level, _ answer: inout BackupAnswer,
+        _ held: Held, _ answer: inout BackupAnswer,
         goesOn: @escaping (String, UInt64, UInt64) throws(NodeError) -> Void
     ) throws {
         let directory = files.directory
@@ -85,7 +85,7 @@ package struct BackupRun: Sendable {
         try files.keyring.noteMark(mark)
         let facts = BackupWriter.Facts(
             owner: order.owner, configuration: try NodeConfiguration.load(directory),
-            authors: try files.keyring.plantedAuthors(), position: held.position, moment: held.moment, level: level,
+            authors: try files.keyring.plantedAuthors(), position: held.position, moment: held.moment,
             log: held.log, needs: .init(mark: mark.text, replacements: replacements), behindSince: held.behindSince)
         let writer = BackupWriter(
             folder: order.folder, sealing: order.sealing, publicKey: order.publicKey, goesOn: goesOn)

@@ -43,7 +43,6 @@ package struct BackupWriter {
         /// Position of the store, and the moment that it shows in milliseconds since 1970.
         package var position: UInt64
         package var moment: UInt64
-        var level: Level
         /// Head of the Raft log at the position; nil at a territory.
         var log: SnapshotHead?
         var needs: BackupContent.Needs?
@@ -115,7 +114,7 @@ package struct BackupWriter {
         let envelope = try BackupHead.seal(content, of: facts.owner, number: number, to: publicKey)
         return BackupHead(
             number: number, owner: facts.owner, position: facts.position, moment: facts.moment,
-            program: Release.software, level: facts.level.number, bytes: 0, newBytes: 0, uses: [], tableDigest: "",
+            program: Release.software, level: Release.level, bytes: 0, newBytes: 0, uses: [], tableDigest: "",
             piecesDigest: "", publicKey: Hex.encode(publicKey), envelopeKey: envelope.key, sealed: envelope.sealed)
     }
 

@@ -6,7 +6,7 @@ import Foundation
 import Law
 package import Logging
 package import NodeBase
-package import Storage
+import Storage
 import StoreBase
 import Synchronization
 import TerritoryShard
@@ -30,7 +30,6 @@ package final class Backups: Sendable {
 
     private let files: OpenedFiles
     private let index: NodeIndex
-    private let level: LevelInForce
     private let logger: Logger
     private let holding: Holding
     private let state = Mutex(State())
@@ -38,24 +37,23 @@ package final class Backups: Sendable {
     private static let queue = DispatchQueue(label: "esep.backup", qos: BackgroundPriority.priority)
 
     private init(
-        _ files: OpenedFiles, index: NodeIndex, level: LevelInForce, logger: Logger, holding: @escaping Holding
+        _ files: OpenedFiles, index: NodeIndex, logger: Logger, holding: @escaping Holding
     ) {
         self.files = files
         self.index = index
-        self.level = level
         self.logger = logger
         self.holding = holding
     }
 
-    package convenience init(_ files: OpenedFiles, of node: TerritoryNode, level: LevelInForce, logger: Logger) {
-        self.init(files, index: node.index, level: level, logger: logger) { goesOn in
+    package convenience init(_ files: OpenedFiles, of node: TerritoryNode, logger: Logger) {
+        self.init(files, index: node.index, logger: logger) { goesOn in
             let (file, last) = try await Backups.inBackground { try node.store.hold(goesOn: goesOn) }
             return Held(file: file, position: last, log: nil)
         }
     }
 
     package convenience init(_ files: OpenedFiles, of node: CentreNode, logger: Logger) {
-        self.init(files, index: node.store.index, level: node.store.levelInForce, logger: logger) { goesOn in
+        self.init(files, index: node.store.index, logger: logger) { goesOn in
             try await node.holdForBackup(goesOn: goesOn)
         }
     }
@@ -161,7 +159,7 @@ package final class Backups: Sendable {
                     (state.answer.step, state.answer.done, state.answer.total) = progress
                 }
             }
-            try order.write(held, level: level.current, &made) { step, done, total throws(NodeError) in
+            try order.write(held, &made) { step, done, total throws(NodeError) in
                 try self.note(step, done, total)
                 try self.checkSpace()
             }
@@ -170,11 +168,8 @@ package final class Backups: Sendable {
 
     /// Holds the index and then the store, so that the index has no entry that the store lacks.
     private func hold() async throws -> Held {
-        // An older release could not restore a backup with an index.
-        let mayHaveIndex = level.current >= .fourth
         let index = try await Self.inBackground { [self] () throws -> PinnedDatabaseFile? in
-            guard mayHaveIndex else { return nil }
-            return try self.index.hold { () throws(StorageError) in try checkStop() }
+            try self.index.hold { () throws(StorageError) in try checkStop() }
         }
         do {
             var held = try await holding { () throws(StorageError) in try self.checkStop() }

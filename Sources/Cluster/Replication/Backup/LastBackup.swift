@@ -117,7 +117,7 @@ package struct LastBackup: Codable, Hashable, Sendable {
                 + Self.keysRemedy
         }
         guard let mark = keys.mark else {
-            return "The last backup of the keys is from an earlier release, and may lack later keys. " + Self.keysRemedy
+            return "The last backup of the keys does not say which keys it has, and may lack some. " + Self.keysRemedy
         }
         guard mark != present.text else { return nil }
         return "The last backup of the keys lacks later keys or passwords. " + Self.keysRemedy
@@ -128,7 +128,7 @@ package struct LastBackup: Codable, Hashable, Sendable {
     /// Returns the moment of the newest data that the last key backup decrypts; nil if it decrypts everything.
     func oldKeys(_ present: KeyringFingerprint) -> UInt64? {
         guard let keys, keys.mark != present.text else { return nil }
-        // Earlier releases kept advancing `opens` after a CA rotation.
+        // Without a mark, a stored `opens` can have advanced past a CA rotation.
         return keys.mark == nil ? keys.moment : keys.opens ?? keys.moment
     }
 }

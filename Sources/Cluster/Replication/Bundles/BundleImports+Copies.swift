@@ -17,7 +17,7 @@ extension BundleImports {
         guard let seat = try absent(piece.author, beside: carrier), piece.first <= seat.frontier + 1, piece.isWhole,
             case .continues(let batch, let previous) = piece.rest(after: seat.log(.absent).frontier)
         else { return }
-        if let fault = store.levelInForce.fault(in: batch) { return noteRefused(seat, from: batch.first, fault) }
+        if let fault = batch.fault { return noteRefused(seat, from: batch.first, fault) }
         _ = await propose(batch, previous: previous, downlinkTaken: 0)
     }
 
@@ -36,7 +36,6 @@ extension BundleImports {
 
     /// Returns the seat of another log of the carrier's territory, if it is in use and has no session.
     private func absent(_ author: UInt32, beside carrier: CentreSeat) throws(NodeError) -> CentreSeat? {
-        guard store.levelInForce.current >= .fifth else { return nil }
         let seat = try others(beside: carrier).first { $0.author.number == author && $0.isInUse }
         return seat.flatMap { node.published.contacts[$0.author]?.isConnected == true ? nil : $0 }
     }

@@ -24,7 +24,7 @@ extension BundleImports {
         let seat = try seated(frame.author)
         // A replaced node must not report in the name of its successor.
         guard seat.isInUse else { return }
-        for case .greeting(let greeting) in said.messages {
+        if let greeting = said.greeting {
             for case .nodeReport(let report) in said.messages {
                 takeReport(report, said.asked.hello, signer.peer, greeting)
             }
@@ -60,8 +60,19 @@ extension BundleImports {
         if seat.owesReport, said.asked.hello != nil, !seat.accepts(reportAnswering: said.asked.notice) {
             return Self.reportAdvice(seat)
         }
-        guard said.asked.reseat != nil, seat.isInUse else { return try advice(on: said.asked.copies, of: seat) }
+        guard said.asked.reseat != nil, seat.isInUse else {
+            return [try advice(on: said.asked.copies, of: seat), Self.upgradeAdvice(seat, said.greeting)]
+                .filter { !$0.isEmpty }.joined(separator: " ")
+        }
         return "\(seat.name) requests a new seat, and registers nothing until it has imported a receipt."
+    }
+
+    private static func upgradeAdvice(_ seat: CentreSeat, _ greeting: Greeting?) -> String {
+        guard let greeting, !greeting.level.isServedTerritory else { return "" }
+        return """
+            \(seat.name) wrote this bundle with \(greeting.software), which may be unable to read the receipt. Install \
+            \(Release.software) there before you import the receipt.
+            """
     }
 
     private static func reportAdvice(_ seat: CentreSeat) -> String {
@@ -229,6 +240,12 @@ extension BundleImports {
 }
 
 extension BundleMessages {
+    /// Greeting of the program that wrote the bundle. Only the first part has one.
+    var greeting: Greeting? {
+        for case .greeting(let greeting) in messages { return greeting }
+        return nil
+    }
+
     fileprivate var asked: ParsedBundleRequests { ParsedBundleRequests(uplink) }
 }
 

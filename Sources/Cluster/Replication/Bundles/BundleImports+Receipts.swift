@@ -40,14 +40,14 @@ extension BundleImports {
         if after < until {
             items = try NodeError.translated(
                 store.downlink(of: seat.territory, from: after + 1, maximumBytes: UplinkLimits.downlinkBytes))
-            // The release of the node that will import the file is unknown.
-            items = DownlinkItem.resealedWithGCM(Array(items.prefix(Int(clamping: until - after))))
+            items = Array(items.prefix(Int(clamping: until - after)))
+        }
+        // Items that the node cannot read wait for its upgrade. A node that is too old imports the receipt after it.
+        if let level = try await requests(of: author)?.said.greeting?.level, level.isServedTerritory {
+            items = DownlinkItem.readable(items, at: level)
         }
         var receipt = BundleReceipt(frontier: seat.frontier, digest: seat.digest, items: items)
-        for case .greeting(let greeting) in try await requests(of: author)?.said.messages ?? []
-        where greeting.level >= .sixth {
-            receipt.checkpoint = try NodeError.translated(rollbacks.checkpoints.issue())
-        }
+        receipt.checkpoint = try NodeError.translated(rollbacks.checkpoints.issue())
         if request.after == nil, reply.content.takesCredentials {
             receipt.credentials = try credentials(for: seat)
             if let held = try? certificate(reply.certificate), let next = try? renewal.carried(to: held) {
@@ -72,7 +72,7 @@ extension BundleImports {
         let head = BundleSealing.Head(
             what: what, cluster: authority.cluster, author: author, first: first, last: last,
             keyNumber: reply.content.number, wallMilliseconds: SystemClock.wallMilliseconds,
-            reply: .ofReceipt(at: store.levelInForce.current), certificate: NodeCertificates.text(of: successions))
+            reply: .ofReceipt, certificate: NodeCertificates.text(of: successions))
         return try BundleSealing.sealed(head, body, to: reply.content.key) { bytes throws(TransportError) in
             try authority.signature(over: bytes)
         }.bytes

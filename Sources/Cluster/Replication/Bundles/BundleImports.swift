@@ -189,9 +189,7 @@ package struct BundleImports {
             throw NodeError(
                 .refused, "Entries \(batch.first) to \(frame.last) cannot be imported: \(reason).",
                 remedy: reason.hasPrefix(CentreStore.editionIsLost)
-                    ? "Carry a receipt to the territory: its next bundle brings the edition back. Below level 5, run "
-                        + "`esep catalogue export` there, and enact its files here with `--from` and `--date` of the "
-                        + "old act. Then import again."
+                    ? "Carry a receipt to the territory: its next bundle brings the edition back. Then import again."
                     : seat.successor != nil
                         ? "If the bundle's directory still exists, run `esep node adopt` at the node in use."
                         : "Compare the versions of this program at both ends.", field: "bundle")
@@ -293,7 +291,7 @@ package struct BundleImports {
         }
         let batch = Batch(
             author: frame.author, first: frame.first, entries: entries.entries, digest: entries.digest)
-        if let fault = store.levelInForce.fault(in: batch) {
+        if let fault = batch.fault {
             throw NodeError(
                 .refused, "The bundle cannot be imported: \(fault).",
                 remedy: "See “A refused log” in the manual, then import the bundle again.", field: "bundle")

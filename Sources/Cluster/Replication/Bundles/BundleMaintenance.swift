@@ -7,7 +7,7 @@ import Roles
 import Storage
 import Wire
 
-/// Background task of a node of the centre for bundles and for the connections of territories.
+/// Background task of a node of the centre for bundles.
 package struct BundleMaintenance {
     let store: CentreStore
     let node: CentreNode
@@ -31,15 +31,12 @@ package struct BundleMaintenance {
         self.handOverClosed = handOverClosed
     }
 
-    /// Repeats four tasks every second: delete the keys of closed epochs, transfer the records of closed offices,
-    /// propose staged entries, and announce a new level to territories. The gap before staged entries may have been
-    /// filled over a connection.
+    /// Repeats three tasks every second: delete the keys of closed epochs, transfer the records of closed offices, and
+    /// propose staged entries. The gap before staged entries may have been filled over a connection.
     func maintainBundles() async {
         while !Task.isCancelled {
             do {
                 try await Task.sleep(for: .seconds(1))
-                // Territories learn the level from the greeting, and a stable connection can stay open for weeks.
-                node.lines.renew(for: store.levelInForce.current)
                 try keys.dropClosed(store.bundleEpochs())
                 try await handOverClosed()
                 try await dropAnsweredRequests()

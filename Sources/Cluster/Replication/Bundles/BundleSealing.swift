@@ -51,6 +51,8 @@ package enum BundleSealing {
             head.what, cluster: head.cluster, author: head.author, first: head.first, last: head.last,
             keyNumber: head.keyNumber, rawLength: UInt32(body.count), wallMilliseconds: head.wallMilliseconds,
             reply: head.reply, certificate: head.certificate)
+        // An offline territory does not know the release of its centre, so an older centre must refuse the frame.
+        if !frame.isOfCentre { frame.version = UInt8(Release.level) }
         do {
             let packed = LZ4Block.compress(body, dictionary: dictionary)
             (frame.key, frame.sealed) = try Envelope.seal(
@@ -100,8 +102,10 @@ package enum BundleSealing {
                 field: "bundle")
         case .unknownVersion(let version):
             NodeError(
-                .refused, "The bundle has version \(version), which only a later release can read.",
-                remedy: "Install a later release here.", field: "bundle")
+                .refused,
+                "The bundle has version \(version), which only a later release can read. It was not imported.",
+                remedy: "Install the release that wrote the bundle here, then import the bundle again.", field: "bundle"
+            )
         case .truncated: .changedBundle("its end is missing")
         case .malformed(let why): .changedBundle(why)
         }

@@ -21,7 +21,7 @@ package actor BundleStore {
     struct Reply: Hashable {
         var content: BundleFrame.Reply
         var wallMilliseconds: UInt64
-        /// Certificate with which the node signed the frame, in DER. Empty in files of earlier releases.
+        /// Certificate with which the node signed the frame, in DER. A stored file can lack it.
         var certificate: [UInt8]
     }
 

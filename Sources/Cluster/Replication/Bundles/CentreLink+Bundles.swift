@@ -7,12 +7,10 @@ package import Wire
 
 /// Messages of bundles that concern the node and not its log. The same messages are sent over connections.
 extension CentreLink {
-    package var currentLevel: Level { level.current }
-
     /// Returns the node's program, its condition, and the certificate of its network API if that is due.
     package func reports(wallMilliseconds: UInt64) -> [Message] {
         let greeting = Greeting(
-            version: Wire.Limits.version, cluster: node.seat.cluster, software: Release.software, level: level.highest,
+            version: Wire.Limits.version, cluster: node.seat.cluster, software: Release.software, level: .newest,
             wallMilliseconds: wallMilliseconds)
         let web = HTTPSCertificate.shared.due.map { [Message.webCertificate(NodeCertificates.text(of: [$0]))] }
         return [.greeting(greeting), .nodeReport(reporting.report)] + (web ?? [])

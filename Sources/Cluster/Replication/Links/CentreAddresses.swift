@@ -121,9 +121,6 @@ package final class CentreAddresses: Sendable {
         if let given { keep { $0.move(centreTo: given) } }
     }
 
-    /// Stores the level at which this node works for the next start.
-    func keep(_ level: Level) { keep { $0.centreLevel = max($0.centreLevel ?? 0, level.number) } }
-
     private func keep(_ change: (inout NodeConfiguration) -> Void) {
         do {
             let written = try NodeConfiguration.change(directory, change)

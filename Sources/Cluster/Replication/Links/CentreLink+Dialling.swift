@@ -22,7 +22,7 @@ extension CentreLink {
         case leads(Line)
         /// A node of the centre answered, but does not lead.
         case follows(CentreMap)
-        /// This node has changed its certificate or its level, and must greet again.
+        /// This node has changed its certificate, and must greet again.
         case renewed
         /// Connecting by this route failed. There is no fault to show if this node itself is the cause.
         case failed(LinkFault?)
@@ -82,7 +82,7 @@ extension CentreLink {
     func connect(
         _ host: String, _ port: Int, ticket: [UInt8]? = nil, hasShortTimeout: Bool = false
     ) async throws(TransportError) -> Transport.Connection {
-        var configuration = Configuration(level: level.highest)
+        var configuration = Configuration.ofThisRelease
         configuration.connectMilliseconds = 2_000
         if hasShortTimeout {
             let limit = Int64(UplinkLimits.hurriedMilliseconds)
@@ -146,21 +146,17 @@ extension CentreLink {
         }
         addresses.learn(map, at: line.address)
         guard map.isLeader else { return .follows(map) }
-        let greeting = line.connection.greeting
-        if let refusal = greeting.refusalOfCentre(by: level.current, release: Release.software) {
+        if let refusal = line.connection.greeting.refusalOfCentre(release: Release.software) {
             return .failed(LinkFault(cause: .rejected, reason: refusal))
         }
-        let wasHeld = endsHold(by: greeting.decidedLevel)
-        raiseLevel(to: greeting.groupLevel)
-        // The centre withholds data above the level in this node's greeting, so a new level needs a new greeting.
-        return wasHeld ? .renewed : .leads(line)
+        return .leads(line)
     }
 
     /// Passes on the time of a node whose certificate is not valid by this machine's clock, and nothing else.
     ///
     /// - Returns: sentence about the clock or the certificate.
     private func takeTime(of lapsed: PeerCertificate, _ greeting: Greeting) -> String {
-        // An older release sends no time.
+        // Zero means that the greeting has no time.
         if greeting.wallMilliseconds > 0 { node.give(.clockHeard(wallMilliseconds: greeting.wallMilliseconds)) }
         return InvalidCentreCertificate(lapsed.name.name, lapsed.life, centreMilliseconds: greeting.wallMilliseconds)
             .sentence

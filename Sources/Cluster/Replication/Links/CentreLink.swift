@@ -3,12 +3,12 @@ import Contract
 package import Logging
 package import NodeBase
 import Roles
-package import Storage
+import Storage
 import StoreBase
 import TerritoryShard
 import Transport
 import Uplink
-package import Wire
+import Wire
 
 /// Connection of a territory's node to the centre. It dials when `Roles.Territory` requests a connection, and passes
 /// incoming messages to the node.
@@ -20,21 +20,19 @@ package struct CentreLink: Sendable {
     package let credentials: ReceivedCredentials
     package let addresses: CentreAddresses
     package let faults: LinkFaults
-    let level: LevelInForce
     package let reporting: NodeReporting
     let reseating: TerritoryReseating
     let logger: Logger
 
     package init(
         node: TerritoryNode, certificate: OwnCertificate, credentials: ReceivedCredentials, addresses: CentreAddresses,
-        faults: LinkFaults, level: LevelInForce, reporting: NodeReporting, reseating: TerritoryReseating, logger: Logger
+        faults: LinkFaults, reporting: NodeReporting, reseating: TerritoryReseating, logger: Logger
     ) {
         self.node = node
         self.certificate = certificate
         self.credentials = credentials
         self.addresses = addresses
         self.faults = faults
-        self.level = level
         self.reporting = reporting
         self.reseating = reseating
         self.logger = logger
@@ -92,40 +90,6 @@ package struct CentreLink: Sendable {
             do { try await Task.sleep(for: .seconds(5)) } catch { return }
             isInstalled = install(next, isLogged: false)
         }
-    }
-
-    /// Raises the level in force to that of a leader's greeting or of a receipt. Greetings of other nodes do not count,
-    /// because this node sends its entries only to the leader.
-    package func raiseLevel(to group: Level) {
-        guard level.raise(to: group) else { return }
-        adoptLevel()
-        logger.notice("the centre works at level \(group.number)")
-        guard group > level.highest else { return }
-        let next =
-            group > .newest
-            ? "Install esep \(group.number).0.0 or a later release"
-            : "Run `esep cluster config --level \(group.number)`"
-        logger.warning(
-            """
-            this node supports the levels up to \(level.highest.number). Documents are still registered and sent, but \
-            the centre holds back data of later levels. \(next)
-            """)
-    }
-
-    private func adoptLevel() {
-        addresses.keep(level.current)
-        node.law.raise(to: level.current)
-    }
-
-    /// Follows an operator's decision about the level. Returns true if this node was held below that level.
-    func endsHold(by decision: Level) -> Bool {
-        let before = level.highest
-        do {
-            if try level.follow(decision: decision, in: reporting.files.directory) { adoptLevel() }
-        } catch {
-            logger.error("\(error)")
-        }
-        return level.highest > before
     }
 
     /// Notes whether the centre accepts this node.

@@ -86,7 +86,7 @@ package struct CertificateRenewal {
             }
             var life = held.life
             do {
-                let next = try next(after: held, connection.greeting)
+                let next = try next(after: held)
                 connection.post(.certificate(next), .control)
                 life = CertificateLife(signed: now, end: now + Authority.nodeLifeSeconds)
             } catch {
@@ -110,14 +110,7 @@ package struct CertificateRenewal {
     }
 
     /// Signs the next certificate of a territory's node. Throws the reason if the node gets none.
-    private func next(after held: PeerCertificate, _ greeting: Greeting) throws -> [UInt8] {
-        guard greeting.programLevel > .first else {
-            throw NotRenewed(
-                """
-                its certificate is due for renewal, but its program (\(greeting.software)) cannot receive a new one: \
-                install \(Release.software) or a later release there
-                """)
-        }
+    private func next(after held: PeerCertificate) throws -> [UInt8] {
         guard held.name.role == .territory else {
             throw NotRenewed("the certificate of a node of the centre is renewed there: `esep cert renew`")
         }
@@ -180,7 +173,7 @@ package struct CertificateRenewal {
         do {
             let answer: Message
             if authority.hasSigned(held) {
-                answer = .certificate(try next(after: held, connection.greeting))
+                answer = .certificate(try next(after: held))
             } else {
                 answer = .peer(.keys(number: 0, try following.successor(of: held)))
             }

@@ -87,8 +87,8 @@ package struct Joining {
 
     private func answer(_ request: JoinRequest, _ greeting: Greeting) async -> [Message] {
         do {
-            try requireLevel(of: greeting)
-            return try await seat(request, greeting)
+            if let refusal = JoinRefusal(joiner: greeting) { throw refusal }
+            return try await seat(request)
         } catch let refusal as JoinRefusal {
             logger.notice("a request to join is refused: \(refusal.reason)")
             return [.joinRefused(refusal)]
@@ -98,20 +98,7 @@ package struct Joining {
         }
     }
 
-    /// Refuses a new node whose program does not support the group's level. Its token stays valid.
-    private func requireLevel(of greeting: Greeting) throws(JoinRefusal) {
-        let level = store.levelInForce.current
-        guard greeting.level < level else { return }
-        throw JoinRefusal(
-            code: .badRequest,
-            reason: """
-                the joining program knows the levels up to \(greeting.level.number), and the centre works at level \
-                \(level.number). The token was not used: install \(Release.software) or a later release on that \
-                machine, then join with the same token
-                """)
-    }
-
-    private func seat(_ request: JoinRequest, _ greeting: Greeting) async throws -> [Message] {
+    private func seat(_ request: JoinRequest) async throws -> [Message] {
         let configuration = files.configuration
         guard request.cluster == configuration.clusterBytes else {
             throw JoinRefusal(code: .wrongCluster, reason: "the token is of another cluster")
@@ -129,7 +116,7 @@ package struct Joining {
         let user = try repeatedUser(of: token, hash, request)
         guard token.role == "centre" else { return try await seat(request, hash, token, repeating: user) }
         let joined = try await seatCentre(request, hash, repeating: user)
-        guard greeting.level >= .seventh, !webAuthorityNames.isEmpty else { return joined }
+        guard !webAuthorityNames.isEmpty else { return joined }
         return [.uplink(.answer(number: 1, bytes: Array(webAuthorityNames.joined(separator: " ").utf8)))] + joined
     }
 
@@ -224,12 +211,8 @@ package struct Joining {
         var joined = JoinAnswer(
             certificates: [certificate] + own.identity.certificates.dropFirst(), cluster: request.cluster, name: name,
             role: token.role, territory: token.territory, author: author.number, seat: seat,
-            catalogue: catalogueLevel, peers: centre(), formers: formers)
-        if store.levelInForce.current >= .fifth {
-            joined.others = others
-        } else if formers.isEmpty {
-            joined.formers = others
-        }
+            catalogue: [], peers: centre(), formers: formers)
+        joined.others = others
         // The bundle key goes first, because the joining node disconnects after it has read `joined`.
         let answer: [Message] = [.bundleKey(BundleKey(number: epoch.number, key: epoch.key)), .joined(joined)]
         let logs = formers + joined.others
@@ -278,7 +261,7 @@ package struct Joining {
         guard !request.replaces.isEmpty else { return nil }
         let seats = try store.seats().filter { $0.territory == territory && $0.successor == nil }
         let named = seats.filter { $0.isCalled(request.replaces) }
-        if named.count == 1, store.levelInForce.current >= .fifth { return named[0].author }
+        if named.count == 1 { return named[0].author }
         let known = seats.map { "\($0.name) (seat \($0.seat))" }.joined(separator: ", ")
         throw JoinRefusal(
             code: .badRequest,
@@ -328,12 +311,9 @@ package struct Joining {
         let answer = JoinAnswer(
             certificates: [certificate] + own.identity.certificates.dropFirst(), cluster: request.cluster,
             name: request.name, role: "centre", territory: AuthorName.centre.place, author: author.number, seat: seat,
-            catalogue: catalogueLevel, peers: centre())
+            catalogue: [], peers: centre())
         return [.joined(answer)]
     }
-
-    /// Level of the catalogue in the form of `JoinAnswer.catalogue`.
-    private var catalogueLevel: [UInt8] { files.configuration.catalogueLevel.map { [$0] } ?? [] }
 
     /// Describes what to do if the requested name is in use. A node whose disk was lost needs a new name, because its
     /// number must not vote again. The token was not spent.
@@ -383,6 +363,18 @@ package struct Joining {
 }
 
 extension JoinRefusal {
+    /// Returns the refusal of a joining program that has another major version than this centre; otherwise nil.
+    init?(joiner greeting: Greeting) {
+        guard greeting.level.isOlder || greeting.level.isNewer else { return nil }
+        self.init(
+            code: .badRequest,
+            reason: """
+                the joining program (\(greeting.software)) has another major version than the centre \
+                (\(Release.software)). The token was not used: install \(Release.software) on that machine, then join \
+                with the same token
+                """)
+    }
+
     fileprivate static let used = JoinRefusal(code: .usedToken, reason: "the token has been used: issue another one")
 }
 

@@ -40,7 +40,6 @@ package struct NodeReporting: Sendable {
     }
 
     private func sendReports(on connection: Transport.Connection) async {
-        guard connection.greeting.programLevel >= .fourth else { return }
         var last: NodeReport?
         while !Task.isCancelled {
             let report = report
@@ -94,13 +93,11 @@ extension NodeReportAnswer {
     /// Creates the answer from the report of a node.
     ///
     /// - Parameters:
-    ///   - report: nil from an older release, which sends none.
     ///   - release: program of the node.
-    ///   - level: highest level that the node supports.
+    ///   - level: major version of that program.
     ///   - now: time of the receipt in Unix milliseconds.
-    package init(_ report: NodeReport?, release: String, level: Level, now: UInt64) {
+    package init(_ report: NodeReport, release: String, level: Level, now: UInt64) {
         self.init(at: Moments.text(milliseconds: now), release: release, highestLevel: UInt64(level.number))
-        guard let report else { return }
         diskFreeBytes = report.freeBytes
         certificateEnd = Moments.text(milliseconds: report.certificateEnd * 1_000)
         backup = Outcome(report.backup)

@@ -26,6 +26,8 @@ package final class OpenConnections: Sendable {
     }
 
     private let state = Mutex(State())
+    /// Programs of the territories that have greeted this node of the centre, refused ones included.
+    let releases = GreetedReleases()
 
     func add(_ connection: Connection) -> Session {
         state.withLock { state in
@@ -72,16 +74,7 @@ package final class OpenConnections: Sendable {
         for connection in state.withLock({ Array($0.open.values) }) { connection.close(reason) }
     }
 
-    /// Closes connections that were greeted with a lower feature level. Their peers reconnect and learn the new level
-    /// from the greeting.
-    func renew(for level: Level) {
-        for (_, connection) in all where connection.toldLevel < level {
-            connection.close("the centre works at level \(level.number)")
-        }
-    }
-
-    /// Returns the highest level that the program at the other end supports, or the first level if the connection has
-    /// ended.
+    /// Returns the major version of the program at the other end, or the first level if the connection has ended.
     func level(of session: Session) -> Level {
         state.withLock { $0.open[session.number]?.greeting.level ?? .first }
     }
@@ -133,12 +126,6 @@ package final class OpenConnections: Sendable {
 }
 
 extension UplinkMessage {
-    /// Returns the message without the fields that a program of this level does not know.
-    func readable(at level: Level) -> UplinkMessage {
-        guard case .keepAlive(let wall, let backlog, _) = self, level < .third else { return self }
-        return .keepAlive(wallMilliseconds: wall, backlog: backlog)
-    }
-
     /// Priority on the connection. Control messages overtake data, so that a backlog delays neither keep-alives nor
     /// acknowledgements.
     var priority: Priority {

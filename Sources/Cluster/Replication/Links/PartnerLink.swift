@@ -3,7 +3,6 @@ package import Logging
 package import NodeBase
 import Records
 package import Roles
-package import Storage
 import StoreBase
 import Synchronization
 import TerritoryShard
@@ -28,19 +27,16 @@ package final class PartnerLink: Sendable {
     private let node: TerritoryNode
     private let addresses: (listen: String?, partner: String?)
     private let certificate: OwnCertificate
-    private let level: LevelInForce
     private let logger: Logger
     private let refusals: RefusalLog
     private let portFault = Mutex<String?>(nil)
 
     package init(
-        node: TerritoryNode, _ configuration: NodeConfiguration, certificate: OwnCertificate, level: LevelInForce,
-        logger: Logger
+        node: TerritoryNode, _ configuration: NodeConfiguration, certificate: OwnCertificate, logger: Logger
     ) {
         self.node = node
         addresses = (configuration.listen, configuration.partner)
         self.certificate = certificate
-        self.level = level
         self.logger = logger
         refusals = RefusalLog(logger: logger)
     }
@@ -66,7 +62,7 @@ package final class PartnerLink: Sendable {
     }
 
     private var configuration: Configuration {
-        var configuration = Configuration(level: level.highest)
+        var configuration = Configuration.ofThisRelease
         configuration.admitsByKey = true
         configuration.connectMilliseconds = 2_000
         // The partner needs one connection, and a second one while both dial.
@@ -134,8 +130,7 @@ package final class PartnerLink: Sendable {
     private static func reason(_ error: TransportError) -> String {
         switch error {
         case .cannotReach(_, .refused):
-            "no program listens. The partner must run, have this address (`esep node address`), and be of release 5 "
-                + "or later"
+            "no program listens. The partner must run, and have this address (`esep node address`)"
         case .cannotReach(_, let failure): "\(failure)"
         case .closed, .silent: "there is no answer (\(error))"
         default: "no node of this cluster answers (\(error)). Correct `esep node address --partner`"
@@ -154,6 +149,10 @@ package final class PartnerLink: Sendable {
             return "\(peer.name) is a node of \(place), not of \(node.seat.territory). "
                 + "Correct `esep node address --partner`"
         }
+        guard connection.greeting.level.isServedTerritory else {
+            return "\(peer.name) runs \(connection.greeting.software), which is too old for a partner of this node. "
+                + "Install \(Release.software) there: the nodes then copy what they lack"
+        }
         guard node.law.current.authority.isRefused(key.hex) else { return nil }
         return "\(peer.name) was named as stolen or lost when the authority was replaced"
     }
@@ -165,8 +164,7 @@ package final class PartnerLink: Sendable {
             return node.give(.partner(.callFailed(reason)))
         }
         let session = node.partnerConnections.add(connection)
-        let both = min(level.current, connection.greeting.level)
-        node.give(.partner(.up(session, key: connection.certificate?.keyDigest, isDialled: isDialled, level: both)))
+        node.give(.partner(.up(session, key: connection.certificate?.keyDigest, isDialled: isDialled)))
         do throws(TransportError) {
             var messages = connection.messages.makeAsyncIterator()
             // A node can be named as stolen while its connection is open.

@@ -69,7 +69,7 @@ package final class RefusedLogs: Sendable {
         if isNew { save() }
     }
 
-    /// Adopts the leader's list. The response of an older leader is no list, and changes nothing.
+    /// Adopts the leader's list. A response that is no list changes nothing.
     package func replace(with bytes: [UInt8]) {
         guard let list = try? Row.list(JSONReader.read(bytes)) else { return }
         rows.withLock { $0 = list }

@@ -19,7 +19,7 @@ package struct ReportedPosition: Sendable {
 
     /// Returns false for a process that lacks entries of an earlier process.
     ///
-    /// - Parameter logEnd: as in `Greeting`; an older release sends 0 and is admitted.
+    /// - Parameter logEnd: as in `Greeting`; 0 is always admitted.
     package mutating func admits(life: UInt64, logEnd: LogIndex, now: ContinuousClock.Instant) -> Bool {
         // A second greeting of one process can be older than its own reports.
         guard life != self.life, logEnd > 0, logEnd < applied else { return true }

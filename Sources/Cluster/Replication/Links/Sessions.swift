@@ -3,7 +3,7 @@ package import Logging
 import NodeBase
 import Records
 package import Roles
-package import Storage
+import Storage
 package import StoreBase
 import TerritoryShard
 package import Transport
@@ -15,7 +15,6 @@ package import Wire
 /// without a certificate may only join, and one whose certificate has expired may only renew it.
 package struct Sessions {
     let law: LawInForce
-    package let levelInForce: LevelInForce
     let node: CentreNode
     let peers: Peers
     let addresses: GroupAddresses
@@ -32,14 +31,13 @@ package struct Sessions {
     let takeReport: @Sendable (Message, CentrePeer, Greeting) -> Bool
 
     package init(
-        law: LawInForce, levelInForce: LevelInForce, node: CentreNode, peers: Peers, addresses: GroupAddresses,
+        law: LawInForce, node: CentreNode, peers: Peers, addresses: GroupAddresses,
         renewal: CertificateRenewal, rivals: RivalCentres, rollbacks: RollbackWatch, joining: Joining, logger: Logger,
         noteRenewal: @escaping @Sendable (PeerCertificate) -> Void,
         lineCap: @escaping @Sendable (_ territory: String) -> BandwidthCap?,
         takeReport: @escaping @Sendable (Message, CentrePeer, Greeting) -> Bool
     ) {
         self.law = law
-        self.levelInForce = levelInForce
         self.node = node
         self.peers = peers
         self.addresses = addresses
@@ -90,6 +88,7 @@ package struct Sessions {
         }
         connection.post(.centre(map), .control)
         guard map.isLeader else { return connection.close("this node does not lead the centre now") }
+        node.lines.releases.note(connection.greeting, of: peer.name, in: peer.place)
         if let refusal = connection.greeting.refusalOfTerritory(release: Release.software) {
             peers.refuse(from: peer.name, refusal)
             connection.post(.uplink(.refused(Refusal(code: .wrongVersion, reason: refusal))), .control)
@@ -104,8 +103,7 @@ package struct Sessions {
     private func ticket(
         to leader: ReplicaID, for name: String, on connection: Transport.Connection, _ relays: Relays
     ) -> [UInt8] {
-        guard connection.greeting.programLevel >= .fifth,
-            !law.current.authority.isRefused(connection.certificate?.keyDigest.hex ?? ""),
+        guard !law.current.authority.isRefused(connection.certificate?.keyDigest.hex ?? ""),
             let (host, port) = peers.address(of: leader).flatMap(HostAndPort.parse)
         else { return [] }
         let ticket = SystemRandom.bytes(Relays.ticketBytes)
@@ -144,7 +142,7 @@ package struct Sessions {
                     connection.close(reason)
                     break
                 }
-                if let fault = uplink.batch.flatMap(levelInForce.fault) {
+                if let fault = uplink.batch?.fault {
                     refuseUnreadable(fault, copyOf: uplink.copiedAuthor, from: peer, session, connection)
                     if uplink.copiedAuthor != nil { continue }
                     break

@@ -16,7 +16,6 @@ struct WebRenewal {
 
     /// Sends a certificate to the centre when it is due, until the task is cancelled.
     func run(on connection: Transport.Connection) async {
-        guard connection.greeting.programLevel >= .fifth else { return }
         var last: (certificate: [UInt8], at: ContinuousClock.Instant)?
         while !Task.isCancelled {
             if let due = HTTPSCertificate.shared.due,

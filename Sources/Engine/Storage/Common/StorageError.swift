@@ -11,7 +11,7 @@ package enum StorageError: Error, Hashable, Sendable {
     case deletedIndex(file: String, what: String)
     /// The node is still adding stored rows to its search index, so a lookup could miss some.
     case incompleteIndex(lacks: UInt64)
-    /// The centre derives the persons of a store from before level 4, so an answer about them would be wrong.
+    /// The centre derives the persons of a migrated store again, so an answer about them would be wrong.
     case derivingPersons
     /// The disk has lost a part of the Raft log that this node of the centre may have acknowledged.
     case damagedLog(folder: String, what: String)
@@ -25,8 +25,6 @@ package enum StorageError: Error, Hashable, Sendable {
     case newer(file: String, known: Int, found: Int)
     /// The centre's group uses formats or rules that this program does not support. Nothing was applied.
     case outdated(what: String, needed: String)
-    /// An operator holds this node at a level below that of the centre's group. Nothing was applied.
-    case heldBack(at: UInt32, group: UInt32)
     /// An entry of the Raft log fails at every voter, whatever the state of its disk. Nothing of it was applied.
     case cannotApply(entry: UInt64, what: String, reason: String)
     /// SQLite did not accept the settings that durable commits need.
@@ -49,7 +47,7 @@ package enum StorageError: Error, Hashable, Sendable {
     /// True if the process must stop, because it could otherwise acknowledge what is not stored.
     package var isFatal: Bool {
         switch self {
-        case .failedSync, .damaged, .deletedIndex, .damagedLog, .shortLog, .foreign, .newer, .outdated, .heldBack,
+        case .failedSync, .damaged, .deletedIndex, .damagedLog, .shortLog, .foreign, .newer, .outdated,
             .cannotApply, .unsafeSettings, .wrongSecret:
             true
         case .full, .incompleteIndex, .derivingPersons, .locked, .notErased, .sumTooLarge, .failed: false
@@ -108,11 +106,6 @@ extension StorageError: CustomStringConvertible {
             """
             \(what). This program is too old for it: the node stops, and nothing was applied or changed. \
             Install \(needed), then start the node again.
-            """
-        case .heldBack(let level, let group):
-            """
-            The centre's group works at level \(group), and `--highest-level \(level)` holds this node at level \
-            \(level). The node stops, and nothing was applied or changed. Start it without this option.
             """
         case .cannotApply(let entry, let what, let reason):
             """

@@ -1,4 +1,5 @@
 package import Records
+import Wire
 
 extension AuthorNumber {
     /// No author has this number or a greater one. Under these numbers, an index notes how far other work is.
@@ -9,10 +10,9 @@ extension AuthorNumber {
     package static let derived = AuthorNumber(firstMark.number + 1)
     /// Last position of a territory's downlink whose entries the index has.
     static let downlink = AuthorNumber(firstMark.number + 2)
-    /// Sum of the last indexed entries of all authors, times `IndexFile.termsVersion`. Releases before feature level 6
-    /// do not update it.
+    /// Sum of the last indexed entries of all authors, times `IndexFile.termsVersion`. A stored file can lack it.
     static let coveredSum = AuthorNumber(firstMark.number + 3)
-    /// Last subject whose keys of repeated sounds the index has. Releases before 6 do not update it.
+    /// Last subject whose keys of repeated sounds the index has. A stored file can lack it.
     package static let repeatedSounds = AuthorNumber(firstMark.number + 4)
 }
 
@@ -44,7 +44,7 @@ enum IndexFile {
     /// Throws if the file has blocks without sums. The first two releases wrote such files.
     static func check(_ connection: Connection) throws {
         guard try connection.row("PRAGMA user_version", read: { $0.integer(0) }) == 2 else { return }
-        throw StorageError.damaged(file: connection.file, what: "an earlier release wrote it, without sums")
+        throw StorageError.damaged(file: connection.file, what: "its format has no sums")
     }
 
     static func load(_ file: DatabaseFile) throws(StorageError) -> (state: NodeIndex.State, worker: NodeIndex.Worker) {
@@ -150,6 +150,6 @@ enum IndexFile {
 }
 
 extension IndexFile {
-    /// Version of a territory's search terms. Each release rebuilds an index that has another, also after a rollback.
-    static let termsVersion: UInt64 = 2
+    /// Version of a territory's search terms. They depend on the law, so each major release rebuilds the index.
+    static let termsVersion = UInt64(Level.newest.number)
 }

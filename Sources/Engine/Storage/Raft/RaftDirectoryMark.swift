@@ -1,7 +1,5 @@
 /// File `place` in the folder of a Raft log. It identifies the file that marked the directory at the last start, so a
 /// log that was restored from a copy contains an older identity.
-///
-/// The identity is not a record of the log, because older programs refuse unknown records.
 package struct RaftDirectoryMark: DirectoryMarkKeeping {
     private let path: String
     private static let limit = 100

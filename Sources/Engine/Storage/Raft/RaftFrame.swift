@@ -123,8 +123,8 @@ struct RaftFrame: Hashable, Sendable {
 
     /// True if this is a complete frame of the log with this tag, and not content that looks like a header.
     ///
-    /// Frames of programs before level 4 have no tag. In such a log, intact records are the proof: in text, the length
-    /// has no zero byte, so it exceeds the size of a segment.
+    /// Stored frames can lack a tag. In such a log, intact records are the proof: in text, the length has
+    /// no zero byte, so it exceeds the size of a segment.
     ///
     /// - Parameter tag: nil if the log has no tag yet.
     func isOwn(tag: UInt64?, in frame: UnsafeRawBufferPointer) -> Bool {

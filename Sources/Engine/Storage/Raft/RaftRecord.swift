@@ -21,7 +21,7 @@ package enum RaftRecord: Hashable, Sendable {
     case head(RaftSegmentHeader)
 
     /// Last record of each frame: the number of the log (`RaftTag`), written as an index that no entry reaches. So the
-    /// record removes nothing, and programs before level 4 can read it.
+    /// record removes nothing.
     static func tag(_ number: UInt64) -> RaftRecord { .truncate(from: LogIndex(number)) }
 }
 
@@ -34,7 +34,7 @@ package struct RaftSegmentHeader: Hashable, Sendable {
     /// Seats, ascending by author.
     var seats: [OwnSeat]
 
-    /// Version of the format. Older programs refuse a greater number.
+    /// Version of the format. A program refuses a greater number than its own.
     static let form: UInt32 = 1
 }
 

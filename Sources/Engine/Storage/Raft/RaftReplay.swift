@@ -22,7 +22,7 @@ struct RaftEnd: Sendable {
 struct RaftReplay {
     private let folder: String
     private let owner: FileOwner
-    /// Tag of the log; nil if only programs before level 4 have written it.
+    /// Tag of the log; nil for a stored log that has none yet.
     let tag: RaftTag?
     private(set) var image: RaftImage?
     private(set) var end: RaftEnd?

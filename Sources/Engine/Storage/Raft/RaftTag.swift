@@ -8,7 +8,7 @@ import Vault
 /// later frame. Each frame therefore ends with a random number of this log, which no text can contain on purpose.
 ///
 /// Byte format, little-endian: u64 number, u64 last frame, u64 last entry, and the first eight bytes of SHA-256 over
-/// them. The file is no record of the log, because programs before level 4 refuse unknown records.
+/// them.
 struct RaftTag: Hashable, Sendable {
     /// Random number at the end of each frame.
     var number: UInt64
@@ -20,13 +20,12 @@ struct RaftTag: Hashable, Sendable {
 
     private static let bytes = 32
 
-    /// Draws the number of a new log. It is greater than any index of an entry (`RaftRecord.tag`), and programs before
-    /// level 4 can convert it to `Int`.
+    /// Draws the number of a new log. It is greater than any index of an entry (`RaftRecord.tag`).
     static func drawn() -> RaftTag { RaftTag(number: UInt64.random(in: 1 << 62..<1 << 63)) }
 
     static func path(in folder: String) -> String { folder + "/tag" }
 
-    /// Reads the tag of a log. Nil for a log of an older program. A damaged file counts as missing, because an intact
+    /// Reads the tag of a log. Nil for a stored log without one. A damaged file counts as missing, because an intact
     /// log can be read without it.
     static func read(in folder: String) throws(StorageError) -> RaftTag? {
         let path = path(in: folder)

@@ -103,14 +103,11 @@ extension LocalNodeFactory {
                 signingRequest: attempt.signingRequest, treeSeed: seed,
                 address: options.listen.map { HostAndPort.announced($0) } ?? "",
                 wallMilliseconds: SystemClock.wallMilliseconds, isRebuild: options.isRebuild,
-                replaces: options.replaces ?? ""), token: token, addresses: addresses, isPartner: options.partner != nil
-        )
+                replaces: options.replaces ?? ""), token: token, addresses: addresses)
         (configuration.name, configuration.author, configuration.seat) = (answer.name, answer.author, answer.seat)
         configuration.centre = options.peers ?? answer.peers.map(\.address)
-        configuration.catalogueLevel = answer.catalogue.first
         if token.role == .centre { configuration.awaitsKeys = true }
         configuration.httpAuthorityNames = extras.webAuthorityNames.map { [$0] }
-        if token.role == .territory { configuration.joinedLevel = extras.level.number }
         if extras.keys != nil, !answer.formers.isEmpty { configuration.formers = answer.formers }
         let omitted = answer.others + (extras.keys == nil ? answer.formers : [])
         if !omitted.isEmpty {
@@ -193,7 +190,6 @@ extension LocalNodeFactory {
 
     /// Data that the centre sends beside its answer to a node that joins.
     private struct JoinExtras {
-        var level: Level
         var keys: KeyringCopy?
         var bundleKey: BundleKey?
         /// Names of the CA that the clients of the centre trust.
@@ -201,20 +197,20 @@ extension LocalNodeFactory {
 
         /// True if the keys of the territory's logs follow the answer.
         func awaitsKeys(of answer: JoinAnswer, _ request: JoinRequest) -> Bool {
-            request.isRebuild || level >= .fifth && !(answer.formers + answer.others).isEmpty
+            request.isRebuild || !(answer.formers + answer.others).isEmpty
         }
     }
 
     /// Sends the request to the centre's nodes, one after another, until one of them accepts or refuses it.
     private func seat(
-        _ request: JoinRequest, token: JoinToken, addresses: [String], isPartner: Bool
+        _ request: JoinRequest, token: JoinToken, addresses: [String]
     ) async throws(NodeError) -> (JoinAnswer, JoinExtras) {
         var reasons: [String] = []
         var refused: NodeError?
         for address in addresses {
             guard let (host, port) = HostAndPort.parse(address) else { continue }
             do throws(TransportError) {
-                let (first, extras) = try await ask(request, host: host, port: port, token: token, isPartner: isPartner)
+                let (first, extras) = try await ask(request, host: host, port: port, token: token)
                 switch first {
                 case .joined(let answer):
                     guard extras.keys != nil || !extras.awaitsKeys(of: answer, request) else {
@@ -225,12 +221,7 @@ extension LocalNodeFactory {
                     reasons.append("\(address): \(refusal.reason)")
                 case .joinRefused(let refusal) where refusal.code == .nameTaken:
                     refused = NodeError(.conflict, "The node was not joined: \(refusal.reason)", field: "name")
-                case .greeting(let greeting):
-                    refused = NodeError(
-                        .refused,
-                        "The centre works at level \(greeting.groupLevel.number), and this program knows the levels up "
-                            + "to \(Level.newest.number). Nothing was changed, and the token was not used.",
-                        remedy: "Install \(greeting.software) or a later release here, then join with the same token.")
+                case .greeting(let greeting): refused = NodeError(joining: greeting)
                 case .joinRefused(let refusal): refused = NodeError(refusal)
                 default: reasons.append("\(address): it did not answer the request to join")
                 }
@@ -249,28 +240,19 @@ extension LocalNodeFactory {
 
     /// Sends the request to one node.
     ///
-    /// - Returns: the answer, with the keys and the bundle key if they came. If this program does not support the level
-    ///   of the centre, the centre's greeting instead of an answer.
+    /// - Returns: the answer, with the keys and the bundle key if they came. If the centre has another major
+    ///   version, its greeting instead of an answer.
     private func ask(
-        _ request: JoinRequest, host: String, port: Int, token: JoinToken, isPartner: Bool
+        _ request: JoinRequest, host: String, port: Int, token: JoinToken
     ) async throws(TransportError) -> (Message?, JoinExtras) {
         let connection = try await Dialer.connect(
             host: host, port: port, cluster: token.cluster, identity: nil, trust: .pinned(token.authority),
-            configuration: Configuration(level: .newest))
+            configuration: .ofThisRelease)
         defer { connection.close("the answer is read") }
-        var extras = JoinExtras(level: connection.greeting.groupLevel)
-        guard extras.level <= .newest else { return (.greeting(connection.greeting), extras) }
-        // An earlier release would ignore the name, and seat the node beside the one that it shall replace.
-        guard request.isRebuild || request.replaces.isEmpty || extras.level >= .fifth else {
-            let reason =
-                "below level 5, `--replace` needs `--rebuild`, which replaces all nodes. The token was not used"
-            return (.joinRefused(JoinRefusal(code: .badRequest, reason: reason)), extras)
-        }
-        guard !isPartner || extras.level >= .fifth else {
-            let reason =
-                "partners need level 5, and the centre works at level \(extras.level.number). The token was not used"
-            return (.joinRefused(JoinRefusal(code: .badRequest, reason: reason)), extras)
-        }
+        var extras = JoinExtras()
+        let greeting = connection.greeting
+        // An older centre would spend the token on a node that then sends it nothing.
+        if greeting.level.isOlder || greeting.level.isNewer { return (.greeting(greeting), extras) }
         connection.post(.join(request), .control)
         var messages = connection.messages.makeAsyncIterator()
         var first = try await messages.next()
@@ -300,6 +282,16 @@ extension LocalNodeFactory {
 }
 
 extension NodeError {
+    /// Creates the error for a centre of another major version.
+    fileprivate init(joining centre: Greeting) {
+        let upgrade = centre.level.isOlder ? ", or upgrade the centre first" : ""
+        self.init(
+            .refused,
+            "The centre runs \(centre.software), and this program, \(Release.software), has another major version. "
+                + "Nothing was changed, and the token was not used.",
+            remedy: "Install \(centre.software) here\(upgrade). Then join with the same token.")
+    }
+
     fileprivate init(_ refusal: JoinRefusal) {
         switch refusal.code {
         case .usedToken, .expiredToken, .unknownToken:

@@ -294,6 +294,8 @@ extension LocalNodeFactory {
         begun.isBegun = true
         try begun.save(files.directory)
         try NodeError.translating { () throws(StorageError) in
+            // The survivor's store defines the new group. If it stayed behind, the only voter could never lead.
+            try store.adoptOwnState()
             let clock = try store.clock()
             let now = max(wall, clock.leaderMilliseconds)
             let recovery = Recovery(
@@ -301,14 +303,11 @@ extension LocalNodeFactory {
                 address: HostAndPort.announced(files.configuration.listen ?? ""), kept: order.last,
                 officer: order.officer)
             let stamp = clock.stamp.next(now: now)
-            var entries = [Entry(stamp: stamp.next(now: now), seen: 0, body: .control(.recovered(recovery)))]
-            if try store.level() >= .fifth {
-                // A centre that was reset has run since, so its last entry does not show the age of its data.
-                let kept = min(clock.leaderMilliseconds, try store.rollback()?.milliseconds ?? .max)
-                let count = SkippedNumbers.count(ageMilliseconds: now - kept)
-                let skip = SkippedNumbers.entry(count, after: recovery)
-                entries.append(Entry(stamp: entries[0].stamp.next(now: now), seen: 0, body: .control(skip)))
-            }
+            // A centre that was reset has run since, so its last entry does not show the age of its data.
+            let kept = min(clock.leaderMilliseconds, try store.rollback()?.milliseconds ?? .max)
+            let skip = SkippedNumbers.entry(SkippedNumbers.count(ageMilliseconds: now - kept), after: recovery)
+            let recovered = Entry(stamp: stamp.next(now: now), seen: 0, body: .control(.recovered(recovery)))
+            let entries = [recovered, Entry(stamp: recovered.stamp.next(now: now), seen: 0, body: .control(skip))]
             let encoded: [[UInt8]]
             do throws(WireError) {
                 encoded = try entries.map(EntryCodec.encodeVerified)

@@ -32,11 +32,10 @@ package struct LocalNodeFactory: Sendable {
     ) async throws(NodeError) -> NodeIdentity {
         try Self.requireAddress(listen, field: "listen")
         let cluster = SystemRandom.bytes(JoinToken.clusterLength)
-        var configuration = NodeConfiguration(
+        let configuration = NodeConfiguration(
             name: name, role: .centre, place: "centre", cluster: Hex.encode(cluster),
             author: AuthorName.centreNumber, seat: 1, listen: listen, http: http,
             centre: [HostAndPort.announced(listen)], secretFile: secretFile)
-        configuration.catalogueLevel = NodeConfiguration.releasedCatalogue
         let peer = PeerName(cluster: cluster, replica: CentreService.firstReplica, name: name)
         guard peer.isWellFormed else {
             throw NodeError(

@@ -25,7 +25,7 @@ extension TerritoryBundles {
         _ step: String, bytes: Int, _ standing: TerritoryNode.Standing
     ) throws(NodeError) -> BundlePartAnswer {
         let (author, state, requests) = (node.seat.author.number, standing.state, requests(standing))
-        guard link.currentLevel >= .fifth, !state.isCloned else {
+        guard !state.isCloned else {
             return BundlePartAnswer(author: author, messages: [])
         }
         let confirmed = min(state.frontier, try notice()?.frontier ?? .max)

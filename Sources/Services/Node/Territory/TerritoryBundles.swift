@@ -123,8 +123,6 @@ struct TerritoryBundles {
             // A node that must not continue its log has no journal. The centre has journaled the receipt.
             guard error.code == .readOnly, await node.standing.unavailability != .diskFull else { throw error }
         }
-        // Its decisions can need the law of the centre's level.
-        link.raiseLevel(to: frame.reply.centreLevel)
         // Messages can restart the node, and the rest of their receipt needs the key afterwards.
         guard frame.what == .receipt else { return }
         // The receipt can bring a destruction, which deletes used keys as soon as the receipt is stored.
@@ -139,12 +137,6 @@ struct TerritoryBundles {
         else { throw .changedBundle("its content is not a receipt") }
         let frontier = Frontier(author: frame.author, index: receipt.frontier, digest: receipt.digest)
         let refusal = try await refusal(at: frontier)
-        if let refusal, frame.reply.centreLevel < .fifth {
-            throw NodeError(
-                .refused, "The receipt was not imported: \(refusal.reason).",
-                remedy: "Connect this node to the centre: it then gets a new seat, and keeps its entries.",
-                field: "bundle")
-        }
         if isCheck { return }
         let stored = await node.standing.state.downlink
         guard frame.first <= stored + 1 || refusal != nil else {

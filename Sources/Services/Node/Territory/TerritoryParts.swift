@@ -26,7 +26,7 @@ package struct TerritoryParts {
 
     /// - Parameter law: the program's own editions. The received decisions are applied to it.
     package init(
-        _ files: OpenedFiles, law: LawInForce, level: LevelInForce, salt: UInt64, partner: PartnerSettings? = nil,
+        _ files: OpenedFiles, law: LawInForce, salt: UInt64, partner: PartnerSettings? = nil,
         _ logger: Logger
     ) throws(StorageError) {
         let seat = files.configuration.territorySeat
@@ -35,7 +35,7 @@ package struct TerritoryParts {
             throw StorageError.damaged(file: files.directory.keyring, what: "the node's own key tree is missing")
         }
         let store = try TerritoryStore(
-            path: files.directory.store, seat: seat, formers: files.configuration.logs, level: level)
+            path: files.directory.store, seat: seat, formers: files.configuration.logs)
         let refusals = try store.restore(
             law, index: files.directory.index, verified: files.verifiedDecisions)
         for (at, refusal) in refusals {
@@ -59,15 +59,14 @@ package struct TerritoryParts {
             Drafter(
                 law: law,
                 sealer: BlockSealer(
-                    author: seat.author, tree: tree, salt: salt, leaves: leaves, dictionaries: dictionaries,
-                    level: level),
-                blind: blind, territory: seat.territory, level: level)
+                    author: seat.author, tree: tree, salt: salt, leaves: leaves, dictionaries: dictionaries),
+                blind: blind, territory: seat.territory)
         }
         let sealer = Mutex(
             BlockSealer(
-                author: seat.author, tree: tree, salt: salt, leaves: leaves, dictionaries: dictionaries, level: level))
+                author: seat.author, tree: tree, salt: salt, leaves: leaves, dictionaries: dictionaries))
         moving = QuarantineMover(
-            store: store, blind: files.blind, catalogue: { law.catalogue }, level: { level.current }
+            store: store, blind: files.blind, catalogue: { law.catalogue }
         ) { [keyring = files.keyring] unopened, document, at throws(StorageError) in
             try ShardBlocks(in: store, opener: opener, keyring: keyring, law: law.current)
                 .damage(among: unopened, of: document, at: at)

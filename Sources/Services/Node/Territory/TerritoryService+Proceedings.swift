@@ -203,7 +203,7 @@ extension TerritoryService {
     /// last days.
     var proceedingRules: String {
         let editions = law.current.enacted.count
-        return "\(node.seat.author.number) \(Release.software) \(levelInForce.group.number) \(editions)"
+        return "\(node.seat.author.number) \(Release.software) \(editions)"
     }
 
     func saved() throws(NodeError) -> (lines: [OpenProceedings.Line], changed: [LogAddress])? {

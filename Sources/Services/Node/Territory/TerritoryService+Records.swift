@@ -142,7 +142,7 @@ extension TerritoryService {
     func records(linkedTo opening: LogAddress) throws(NodeError) -> [ReadRecord] {
         let stored = try NodeError.translated(node.store.record(opening: opening))
         let documents = try stored.map { one throws(NodeError) in try judged(one) }.compactMap(\.self)
-        guard documents.count(where: \.entry.act.opens) > 1, law.current.detectsAllConflicts else {
+        guard documents.count(where: \.entry.act.opens) > 1 else {
             return try record(of: documents, stored).map { [$0] } ?? []
         }
         var numbers: [LogAddress: Serial] = [:]
@@ -231,10 +231,9 @@ extension TerritoryService {
         var count = -(filter.after?.shown ?? 0)
         var left = filter.after == nil ? Int.max : filter.scanned
         while left > 0 {
-            let current = law.current
-            let rules = [current.enacted.count, Int(current.catalogue.level), current.detectsAllConflicts ? 1 : 0]
+            let editions = law.current.enacted.count
             let page = try NodeError.translated(
-                node.store.discrepancyCandidates(after: after, limit: min(left, 500), rules: rules))
+                node.store.discrepancyCandidates(after: after, limit: min(left, 500), editions: editions))
             if page.openings.isEmpty { return (found, nil) }
             left -= page.openings.count
             for opening in page.openings {

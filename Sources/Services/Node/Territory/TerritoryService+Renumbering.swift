@@ -45,7 +45,7 @@ extension TerritoryService {
         return warnings.map(\.text)
     }
 
-    /// A notice from below level 7 names no author, so it can also concern another node of this territory.
+    /// A stored notice can lack its author. It can then also concern another node of this territory.
     private func address(of notice: RenumberingNotice) -> LogAddress? {
         if let author = notice.author { return LogAddress(author: AuthorNumber(author), index: notice.index) }
         guard node.seat.seat == 1, node.partner == nil else { return nil }

@@ -22,7 +22,7 @@ extension TerritoryService {
             territory: node.seat.territory, last: state.last, frontier: state.frontier,
             backlog: state.last - min(state.last, state.frontier), isConnected: node.lines.count > 0,
             centreAddress: link.addresses.all.joined(separator: ", "), seating: try await seating(),
-            level: UInt64(levelInForce.group.number))
+            level: UInt64(Release.level))
         status.lineFaults = lineFaults
         return .territory(status)
     }
@@ -35,10 +35,10 @@ extension TerritoryService {
     func nodeStatus() async throws(NodeError) -> NodeStatusAnswer {
         let standing = await node.standing
         let records = standing.state.counters.reduce(0) { $0 + UInt64($1.last) }
-        var status = NodeStatusAnswer(identity, files, own, levelInForce, traffic: node.lines.traffic, since: started)
+        var status = NodeStatusAnswer(identity, files, own, traffic: node.lines.traffic, since: started)
         status.records = records
         status.entries = standing.state.last
-        status.level = UInt64(levelInForce.group.number)
+        status.level = UInt64(Release.level)
         status.seating = try await seating()
         status.warnings += [HeadWitness.refusal(files.directory)].compactMap(\.self) + signIns.warnings
         status.add(inShard: try unread(last: standing.state.last), aside: node.moving.unread)
@@ -84,7 +84,7 @@ extension TerritoryService {
         answer.lineFaults = lineFaults
         answer.cap = LineCapAnswer(standing.cap, wallMilliseconds: now())
         answer.report =
-            NodeReportAnswer(link.reporting.report, release: Release.software, level: levelInForce.highest, now: now())
+            NodeReportAnswer(link.reporting.report, release: Release.software, level: .newest, now: now())
             .withoutError
         return answer
     }
@@ -92,7 +92,7 @@ extension TerritoryService {
     /// Operations of a territory's node. The centre answers the others.
     var handlers: Handlers {
         var handlers = localHandlers
-        KnownDecisions(law: law, configuration: files.configuration) { [store = node.store] () throws(StorageError) in
+        KnownDecisions(law: law) { [store = node.store] () throws(StorageError) in
             try store.decisions().filter { $0.refused == nil }.map(\.decision)
         }.add(to: &handlers) { [signIns] in signIns.suspended }
         OfficerSuspension(node: node, desk: signIns).add(to: &handlers)
@@ -111,8 +111,6 @@ extension TerritoryService {
     func requireSecondOfficer(for call: ServiceCall, role: OfficerRole) async throws(NodeError) {}
 
     func requireCurrentOfficers() throws(NodeError) {}
-
-    var featureLevel: UInt32 { levelInForce.current.number }
 
     func asksLeader() async -> Bool { false }
 
@@ -136,7 +134,7 @@ extension TerritoryService {
 
 extension NodeStatusAnswer {
     init(
-        _ identity: NodeIdentity, _ files: OpenedFiles, _ own: OwnCertificate, _ level: LevelInForce, traffic: Traffic,
+        _ identity: NodeIdentity, _ files: OpenedFiles, _ own: OwnCertificate, traffic: Traffic,
         since started: ContinuousClock.Instant
     ) {
         let territory: String? = if case .territory(let code) = identity.role { code } else { nil }
@@ -149,7 +147,7 @@ extension NodeStatusAnswer {
             diskFreeBytes: DiskSpace.free(at: files.directory.root.path) ?? 0,
             certificateDays: Int64(own.identity.life.daysLeft(at: SystemClock.wallSeconds)))
         warnings = own.warnings + [files.directory.secretWarning].compactMap(\.self)
-        highestLevel = UInt64(level.highest.number)
+        highestLevel = UInt64(Release.level)
         add(LastBackup.load(files.directory), files)
     }
 }

@@ -20,7 +20,6 @@ import Wire
 final class TerritoryService: SignalledNode, DocumentService {
     let files: OpenedFiles
     let law: LawInForce
-    let levelInForce: LevelInForce
     let node: TerritoryNode
     let openProceedings = OpenProceedings()
     let drafters: DrafterPool
@@ -55,9 +54,6 @@ final class TerritoryService: SignalledNode, DocumentService {
         self.own = own
         lastContact = LastContact(files.directory, logger: logger)
         refusedCards = RefusedCards(files.directory, logger: logger)
-        let levelInForce = LevelInForce(try Self.startingLevel(files), highest: files.highest)
-        levelInForce.note(decided: configuration.decided)
-        self.levelInForce = levelInForce
         let salt = SystemRandom.number()
         self.salt = salt
         let (stopping, openProceedings) = (stopping, openProceedings)
@@ -65,13 +61,12 @@ final class TerritoryService: SignalledNode, DocumentService {
         self.reseating = reseating
         let law = LawInForce(
             NationLaw(
-                catalogue: catalogue, at: levelInForce.current, beginning: configuration.beginning,
-                cluster: configuration.clusterBytes,
-                authorities: try NodeCertificates.firstAuthorityKeys(of: own.identity), highest: files.highest))
+                catalogue: catalogue, cluster: configuration.clusterBytes,
+                authorities: try NodeCertificates.firstAuthorityKeys(of: own.identity)))
         self.law = law
         let partner = PartnerSettings(configuration, copies: copies)
         let parts = try NodeError.translated(
-            TerritoryParts(files, law: law, level: levelInForce, salt: salt, partner: partner, logger))
+            TerritoryParts(files, law: law, salt: salt, partner: partner, logger))
         let node = TerritoryNode(
             role: parts.role, storing: parts.storing, moving: parts.moving, reseating: reseating,
             directory: files.directory.root.path, logger: logger,
@@ -84,17 +79,17 @@ final class TerritoryService: SignalledNode, DocumentService {
         drafters = parts.drafters
         indexing = parts.indexing
         forms = UnsentFormRows(files, logger)
-        backups = Backups(files, of: node, level: levelInForce, logger: logger)
-        signIns = try SignIns(territory: node, drafters: drafters, level: levelInForce, logger)
+        backups = Backups(files, of: node, logger: logger)
+        signIns = try SignIns(territory: node, drafters: drafters, logger)
         partnerLink = partner.map { _ in
-            PartnerLink(node: node, configuration, certificate: own, level: levelInForce, logger: logger)
+            PartnerLink(node: node, configuration, certificate: own, logger: logger)
         }
         link = CentreLink(
             node: node, certificate: own, credentials: ReceivedCredentials(keyring: files.keyring, logger: logger),
             addresses: CentreAddresses(
                 given: peer.map { $0.split(separator: ",").map(String.init) }, files.configuration,
                 in: files.directory, logger: logger),
-            faults: LinkFaults(logger: logger), level: levelInForce,
+            faults: LinkFaults(logger: logger),
             reporting: NodeReporting(
                 files: files, certificate: own, backups: backups, refused: refusedCards, node: node),
             reseating: reseating,
@@ -279,26 +274,11 @@ extension TerritoryService {
     var ownJournal: TerritoryAuditLog { TerritoryAuditLog(node: node, drafters: drafters) }
 
     var witness: HeadWitness {
-        HeadWitness(node: node, journal: ownJournal, files: files, own: own, level: levelInForce, logger: logger)
+        HeadWitness(node: node, journal: ownJournal, files: files, own: own, logger: logger)
     }
 
     var bundleFiles: TerritoryBundles {
         TerritoryBundles(
             node: node, journal: ownJournal, files: files, own: own, link: link, reseating: reseating)
-    }
-
-    /// Returns the level at which the node starts. A new node has the centre's law before its first line.
-    private static func startingLevel(_ files: OpenedFiles) throws(NodeError) -> Level {
-        let worked = Level(number: files.configuration.centreLevel ?? Level.first.number)
-        guard let joined = files.configuration.joinedLevel else { return worked }
-        let level = max(worked, min(Level(number: joined), files.highest))
-        do {
-            try NodeConfiguration.change(files.directory) { ($0.centreLevel, $0.joinedLevel) = (level.number, nil) }
-        } catch {
-            throw NodeError(
-                .inner, "\(files.directory.configuration) cannot be written: \(error). The node was not started.",
-                remedy: "Free some space on its disk, then start the node again.")
-        }
-        return level
     }
 }

@@ -37,16 +37,19 @@ struct TerritoryVerification {
     /// Returns the law with which the node would start.
     private func law(of store: TerritoryStore) throws -> NationLaw {
         let configuration = files.configuration
-        let law = NationLaw(
-            catalogue: catalogue, at: Level(number: configuration.centreLevel ?? Level.first.number),
-            beginning: configuration.beginning, cluster: configuration.clusterBytes,
-            authorities: try NodeCertificates.firstAuthorityKeys(of: try NodeCertificates.identity(files)),
-            highest: files.highest)
-        let decisions = try store.decisions().filter { $0.refused == nil }.map(\.decision)
-        var nation = law
-        nation.prepare(for: decisions)
+        var nation = NationLaw(
+            catalogue: catalogue, cluster: configuration.clusterBytes,
+            authorities: try NodeCertificates.firstAuthorityKeys(of: try NodeCertificates.identity(files)))
+        let decisions = try store.decisions()
+        nation.prepare(for: decisions.map(\.decision))
         // The blocks that need a refused decision are named.
-        for decision in decisions { try? nation.take(decision, proven: true, isVerified: true) }
+        for received in decisions {
+            if received.refused == nil {
+                try? nation.replay(received.decision, isVerified: true)
+            } else {
+                try? nation.takeFromCentre(received.decision)
+            }
+        }
         nation.keep(lost: try store.keptDecisions())
         return nation
     }
