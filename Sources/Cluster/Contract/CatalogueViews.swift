@@ -37,7 +37,7 @@ package enum CatalogueViews {
         return .members([
             "kind": .string(kind.code), "label": labels(kind.labels), "edition": .string(edition.from.text),
             "term_working_days": .integer(Int64(kind.termWorkingDays)),
-            "fields": .array(kind.fields.map { field($0, isDemanded: kind.demands($0), in: edition) }),
+            "fields": .array(kind.fields.map { field($0, isDemanded: kind.demands($0)) }),
             "rules": .array(
                 rules.map(rule)),
         ])
@@ -71,9 +71,9 @@ package enum CatalogueViews {
         return inner.isEmpty ? members : members + [.init(name, .array(inner))]
     }
 
-    private static func field(_ field: Field, isDemanded: Bool, in edition: Edition) -> JSONValue {
+    private static func field(_ field: Field, isDemanded: Bool) -> JSONValue {
         var members: [JSONValue.Member] = [
-            .init("path", .string(field.path)), .init("type", .string(type(field.type, in: edition))),
+            .init("path", .string(field.path)), .init("type", .string(type(field.type))),
             .init(
                 "required",
                 .string(isDemanded && field.requirement != .computed ? "yes" : requirement(field.requirement))),
@@ -84,15 +84,15 @@ package enum CatalogueViews {
         ]
         if let list = field.codeList { members.append(.init("list", .string(list))) }
         if !field.members.isEmpty {
-            let inner = field.members.map { self.field($0, isDemanded: $0.requirement == .required, in: edition) }
+            let inner = field.members.map { self.field($0, isDemanded: $0.requirement == .required) }
             members.append(.init("members", .array(inner)))
         }
         return .object(members)
     }
 
-    static func type(_ type: FieldType, in edition: Edition) -> String {
+    private static func type(_ type: FieldType) -> String {
         switch type {
-        case .text(let limit): "text up to \(limit) \(edition.countsLetters ? "letters" : "bytes")"
+        case .text(let limit): "text up to \(limit) letters"
         case .code(let list): "code of \(list)"
         case .integer(let least, let most): "integer \(least)…\(most)"
         case .decimal(let scale): "decimal, \(scale) digits"

@@ -19,7 +19,7 @@ package struct ConflictMark: PlainAnswer, DescribedValue {
         self.affectsWanted = affectsWanted
     }
 
-    /// Code of the remark on a register entry with such records. Earlier clients treat any remark as a doubt.
+    /// Code of the remark on a register entry with such records. A client that does not know it treats it as a doubt.
     package static let code = "conflicting-values"
 
     /// Sentence for certificates and letters. Their readers may not see the records, so it names none.

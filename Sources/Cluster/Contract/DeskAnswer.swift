@@ -16,7 +16,7 @@ package struct DeskAnswer: PlainAnswer, DescribedValue {
         case persons
         /// Pairs of persons with an open search, also those who are only perhaps the same.
         case searchPairs = "search-pairs"
-        /// Persons whose cards were one person before the upgrade to level 4.
+        /// Persons whose cards were one person until a migration divided them.
         case dividedPersons = "divided-persons"
         /// Account entries whose state new rules have changed in the last month.
         case changedAccounts = "changed-accounts"

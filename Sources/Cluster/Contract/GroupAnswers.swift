@@ -14,13 +14,16 @@ package struct GroupMemberAnswer: PlainAnswer, DescribedValue {
     package var applied: UInt64
     /// Entries of the leader that the member lacks; nil if this node does not lead.
     package var behind: UInt64?
+    /// Nil if the member is not connected.
+    @OptionalMember package var upgrade: UpgradeStage?
     /// Fault of the member and the remedy; absent if there is none.
     @OptionalMember package var trouble: String?
 
     package init(
         name: String, number: UInt64, address: String, role: String, state: String, applied: UInt64, behind: UInt64?,
-        trouble: String? = nil
+        upgrade: UpgradeStage? = nil, trouble: String? = nil
     ) {
+        self.upgrade = upgrade
         self.trouble = trouble
         self.name = name
         self.number = number
@@ -104,8 +107,8 @@ package struct MemberChangeAnswer: PlainAnswer, DescribedValue {
     package var isDone: Bool
     /// The reason for a refusal; empty if there is none.
     package var warning: String
-    /// False after a dry run, and if the group was already as requested. Nil from earlier releases.
-    package var isChanged: Bool?
+    /// False after a dry run, and if the group was already as requested.
+    package var isChanged: Bool
 
     package init(before: GroupAnswer, after: GroupAnswer, isDone: Bool, warning: String) {
         isChanged = isDone
@@ -166,11 +169,13 @@ package struct ClusterCheckAnswer: PlainAnswer, DescribedValue {
         package var node: String
         package var isSafe: Bool
         package var why: String
-        /// The highest level that its program supports; nil if the node is not connected.
+        /// Major version of the member's program; nil if it is not known.
         @OptionalMember package var highestLevel: UInt64?
+        /// Nil if the member is not connected.
+        @OptionalMember package var upgrade: UpgradeStage?
 
         private enum CodingKeys: String, CodingKey {
-            case node, isSafe = "restart_is_safe", why, highestLevel
+            case node, isSafe = "restart_is_safe", why, highestLevel, upgrade
         }
 
         package init(node: String, isSafe: Bool, why: String, highestLevel: UInt64? = nil) {
@@ -187,7 +192,7 @@ package struct ClusterCheckAnswer: PlainAnswer, DescribedValue {
     package var tolerated: UInt64
     package var live: UInt64
     package var verdicts: [Verdict]
-    /// The level in force in the group.
+    /// Major version of the group.
     @OptionalMember package var level: UInt64?
     /// Reason why the centre refuses national requests although it has a leader. It is critical.
     @OptionalMember package var outage: String?

@@ -13,7 +13,7 @@ package struct ListPage: ContractValue {
 
     package static let (nextField, totalField) = ("Esep-Next", "Esep-Total")
     package static let uncomparedField = "Esep-Uncompared"
-    /// Value of `nextField` on the last page. Only a release without cursors omits the field.
+    /// Value of `nextField` on the last page.
     package static let end = "end"
     /// Page size for reading a whole list. Such a page fits into a forwarded response.
     package static let bulkRows = 1_000
@@ -26,21 +26,11 @@ package struct ListPage: ContractValue {
         self.total = total
     }
 
-    /// Reads a response. Throws if a node of an earlier release has ignored the cursor or a filter.
+    /// Reads a response.
     ///
-    /// - Parameter cursor: value of `nextField`.
-    package init(
-        _ json: JSONValue, cursor: String?, total: UInt64?, of operation: Operation, query: [String: String]
-    ) throws(ProblemAnswer) {
+    /// - Parameter cursor: value of `nextField`; nil if the list has no pages.
+    package init(_ json: JSONValue, cursor: String?, total: UInt64?) {
         self.init(json, next: cursor == Self.end ? nil : cursor, total: total)
-        guard cursor == nil else { return }
-        let ignored = ["after"] + (operation == .listAccounts ? ["territory", "open", "from", "to"] : [])
-        guard ignored.allSatisfy({ query[$0] == nil }) else {
-            throw .invalid(
-                "A node of an earlier release cannot continue or filter this list. The result is incomplete.",
-                remedy: "Upgrade the nodes, or ask without the filter and with a larger limit.")
-        }
-        if rows.count >= query["limit"].flatMap({ Int($0) }) ?? Limits.listLines { next = "unknown" }
     }
 
     /// Rows of the page. A body that is an object has them in its first member.

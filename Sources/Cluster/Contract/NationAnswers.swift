@@ -31,7 +31,7 @@ package struct FreshnessAnswer: PlainAnswer, DescribedValue {
 package struct PersonFindAnswer: PlainAnswer, DescribedValue {
     package static let schema = Schema("PersonFindAnswer", Self.self)
 
-    /// Answer whether the person is wanted; nil from a centre of an earlier release.
+    /// Answer whether the person is wanted; nil until `answeringFirst` sets it.
     @OptionalMember package var wanted: WantedAnswer? = nil
     package var freshness: [FreshnessAnswer]
     /// Persons with an open search come first.
@@ -42,6 +42,8 @@ package struct PersonFindAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var leftOut: UInt64
     /// Percentage of entries whose accounts follow the rules in force; nil if all do.
     @OptionalMember package var derivedPercent: UInt64?
+    /// True if the search registers already follow the rules in force, while other registers are still derived.
+    @OptionalMember package var areSearchesDerived: Bool = false
     /// Number of persons with an open search among those who are left out.
     @OptionalMember package var searchesLeftOut: UInt64 = 0
     /// True if too many persons fit to compare all of them.
@@ -55,7 +57,7 @@ package struct PersonFindAnswer: PlainAnswer, DescribedValue {
 
     private enum CodingKeys: String, CodingKey {
         case wanted, freshness, subjects, isCut = "is_cut", leftOut = "left_out", derivedPercent, searchesLeftOut
-        case isPartlyCompared, unreadRecords, conflicts, openLoads
+        case isPartlyCompared, unreadRecords, conflicts, openLoads, areSearchesDerived = "searches_derived"
     }
 
     package init(
@@ -154,7 +156,7 @@ package struct SubjectAnswer: PlainAnswer, DescribedValue {
     package var accounts: [Account]
     /// Pairs of these subjects that acts have linked. Only these links can be undone.
     @OptionalMember package var bonds: [SubjectPair]
-    /// Facts by which the query has found the subject; nil while the centre works below level 4.
+    /// Facts by which the query has found the subject; nil if none were compared.
     @OptionalMember package var foundBy: ComparedFacts?
     /// Other persons who are perhaps the same, those with open account entries first.
     @OptionalMember package var perhaps: [Perhaps]
@@ -173,12 +175,12 @@ package struct SubjectAnswer: PlainAnswer, DescribedValue {
     /// True if too many others are like this person to compare all of them.
     @OptionalMember package var isPartlyCompared: Bool = false
     /// Acts that block the person. The answer then leaves out names, records, and all entries but open searches.
-    @OptionalMember package var blockedBy: [RestrictionAnswer] = []
+    @OptionalMember package var blocks: [RestrictionAnswer] = []
 
     private enum CodingKeys: String, CodingKey {
         case subject, linked, iin, bin, names, isOtherSpelling = "is_other_spelling", birth, records, accounts, bonds
         case foundBy = "found_by", perhaps, hasTooManyNamesakes = "has_too_many_namesakes", searchesLeftOut
-        case isCertain, isSomebodyElse, isApproximate, isPartlyCompared, blockedBy = "blocks"
+        case isCertain, isSomebodyElse, isApproximate, isPartlyCompared, blocks
     }
 
     package init(
@@ -204,12 +206,8 @@ package struct SubjectAnswer: PlainAnswer, DescribedValue {
     /// Creates an answer that tells only which acts block the person.
     package init(subject: String, blockedBy acts: [RestrictionAnswer]) {
         self.init(subject: subject, iin: nil, bin: nil, names: [], birth: nil, records: [], accounts: [])
-        blockedBy = acts
+        blocks = acts
     }
-
-    /// Acts that block the person; empty if the person is not blocked. A centre of release 4 names them in a record
-    /// without a number.
-    package var blocks: [RestrictionAnswer] { records.first { $0.number.isEmpty }?.restrictions ?? blockedBy }
 }
 
 /// Facts about persons that were compared: `number`, `paper`, `surname`, `name`, `patronymic`, `birth`, `sex`,
@@ -314,8 +312,8 @@ package struct AccountAnswer: PlainAnswer, DescribedValue {
 
 /// `GET /v1/accounts/count`: number of open entries for each account type, in the catalogue's order: `{"1":n,"3":n,…}`.
 ///
-/// `derived_percent` stands beside the types only if the caller asks for it, because earlier programs take every member
-/// for a type.
+/// `derived_percent` stands beside the types only if the caller asks for it, because clients can take every member for
+/// a type.
 package struct AccountCountAnswer: ContractValue {
     package struct Count: Hashable, Sendable {
         package var type: String

@@ -1,8 +1,6 @@
 import Law
 
 /// Last known condition of a territory's node: member `report` of a territory. It stays while the node has no line.
-///
-/// A node with a program of release 3 or older tells only its release and level.
 package struct NodeReportAnswer: PlainAnswer, DescribedValue {
     package static let schema = Schema("NodeReport", Self.self)
 
@@ -26,7 +24,7 @@ package struct NodeReportAnswer: PlainAnswer, DescribedValue {
     /// Time at which the centre received the report.
     package var at: String
     package var release: String
-    /// Highest level that the node supports.
+    /// Major version of the node's program.
     package var highestLevel: UInt64
     @OptionalMember package var diskFreeBytes: UInt64?
     /// End of the node's certificate.

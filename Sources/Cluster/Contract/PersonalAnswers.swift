@@ -78,7 +78,7 @@ package struct PersonalPlanAnswer: PlainAnswer, DescribedValue {
         package var restrictions: [RestrictionAnswer]
         /// Free texts in which names or numbers of persons were found.
         package var texts: [PersonalTextAnswer]
-        /// Fields whose free text was stored in clear, below level 5. An act hides it in answers, but it stays in the
+        /// Fields whose free text is stored in clear. An act hides it in answers, but it stays in the
         /// files of the nodes.
         @OptionalMember package var clearTexts: [String] = []
 
@@ -281,7 +281,7 @@ package struct PersonalMatterAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var follows: UInt64? = nil
     /// Matters with such later cards of this one.
     @OptionalMember package var later: [UInt64] = []
-    /// True if the centre cannot recognise the persons on new cards, because it destroyed their data before level 4.
+    /// True if the centre cannot recognise the persons on new cards, because the destruction kept no keyed hashes.
     @OptionalMember package var areNewCardsUnknown: Bool = false
     /// True if earlier looks can still name the persons, because a destruction reaches only a limited number.
     @OptionalMember package var areLooksLeft: Bool = false

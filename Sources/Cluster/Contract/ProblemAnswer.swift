@@ -90,7 +90,7 @@ package struct ProblemAnswer: ContractValue, Error {
         status = Int(try fields.count("status"))
         title = try fields.text("title")
         let texts = (detail: try fields.text("detail"), remedy: try fields.optionalText("remedy") ?? "")
-        // Earlier releases send no templates.
+        // The templates are optional members.
         detail = try fields.optionalValue(Self.detailTemplate) ?? Sentence(texts.detail)
         remedy = try fields.optionalValue(Self.remedyTemplate) ?? Sentence(texts.remedy)
         field = try fields.optionalText("field") ?? ""

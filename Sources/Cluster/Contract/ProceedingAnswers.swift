@@ -127,7 +127,7 @@ package struct ProceedingAnswer: PlainAnswer, DescribedValue {
     /// Object with the values of the opening card that name nobody, by dotted path. Only officers whose role takes
     /// steps in the proceeding get it.
     @OptionalMember package var facts: JSONValue = .null
-    /// Digest of the cards as they are now, for the request of a step. Null below level 5.
+    /// Digest of the cards as they are now, for the request of a step.
     @OptionalMember package var restsOn: String? = nil
     /// State of the matter after cards that are no steps, as the public check says it.
     @OptionalMember package var heading: HeadingAnswer? = nil
@@ -259,10 +259,7 @@ package struct StepRequest: ContractValue {
     }
 
     package var json: JSONValue {
-        let json = JSONValue.members(["fields": fields, "kind": .text(kind), "after": .text(after)])
-        // An older node refuses members that it does not know.
-        guard let restsOn, case .object(let members) = json else { return json }
-        return .object(members + [.init("rests_on", .string(restsOn))])
+        .members(["fields": fields, "kind": .text(kind), "after": .text(after), "rests_on": .text(restsOn)])
     }
 }
 

@@ -10,7 +10,7 @@ package struct ReportFormAnswer: PlainAnswer, DescribedValue {
     package var dueDay: UInt64?
     /// Reason why the form cannot run; null if it can.
     package var lacks: String?
-    /// Periods for which the form is placed, oldest first. Nodes of earlier releases leave the member out.
+    /// Periods for which the form is placed, oldest first.
     @OptionalMember package var placed: [String]? = nil
 
     package init(form: String, name: String, frequency: String, dueDay: UInt64?, lacks: String?) {

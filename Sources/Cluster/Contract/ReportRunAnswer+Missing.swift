@@ -2,7 +2,7 @@ extension ReportRunAnswer {
     /// Report for people. A zero is unknown in a territory whose data are missing, and then in the whole country, too.
     /// Figures of a period that is not over stay as they are so far.
     ///
-    /// The JSON of the API keeps these zeros, because programs of the first release read them.
+    /// The JSON of the API keeps these zeros, because clients expect a number in each figure.
     package var withoutZerosOfMissingData: ReportRunAnswer {
         var gaps: [String?: Set<String>] = [:]
         let whole = figures.first?.territory ?? ""

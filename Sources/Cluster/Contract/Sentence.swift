@@ -7,7 +7,7 @@ package struct Sentence: Sendable {
     package private(set) var words: [String]
     package private(set) var values: [Sentence]
 
-    /// - Parameter text: text whose template is not known, such as one from an older node.
+    /// - Parameter text: text whose template is not known, such as the state of another node.
     package init(_ text: String) {
         words = [text]
         values = []

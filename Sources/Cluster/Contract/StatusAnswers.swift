@@ -52,14 +52,18 @@ package struct MemberAnswer: PlainAnswer {
     package var state: String
     /// The last applied index of the Raft log.
     package var applied: UInt64
-    /// The highest level that its program supports; nil if the node is not connected.
+    /// Major version of the member's program; nil if it is not known.
     @OptionalMember package var highestLevel: UInt64?
+    /// Nil if the member is not connected.
+    @OptionalMember package var upgrade: UpgradeStage?
     /// Fault of the member and the remedy; absent if there is none.
     @OptionalMember package var trouble: String?
 
     package init(
-        name: String, role: String, state: String, applied: UInt64, highestLevel: UInt64? = nil, trouble: String? = nil
+        name: String, role: String, state: String, applied: UInt64, highestLevel: UInt64? = nil,
+        upgrade: UpgradeStage? = nil, trouble: String? = nil
     ) {
+        self.upgrade = upgrade
         self.trouble = trouble
         self.name = name
         self.role = role
@@ -95,12 +99,18 @@ package struct CentreStatusAnswer: PlainAnswer {
     package var term: UInt64
     package var members: [MemberAnswer]
     package var territories: [TerritoryAnswer]
-    /// The level in force in the group.
+    /// Major version of the group. It rises with the upgrade entry.
     @OptionalMember package var level: UInt64?
     /// Members to which this node has no line.
     @OptionalMember package var lineFaults: [LineFaultAnswer] = []
     /// Percentage of entries whose accounts follow the rules in force; nil if all do.
     @OptionalMember package var derivedPercent: UInt64?
+    /// Unfinished passes of the derivation, in the order in which they run.
+    @OptionalMember package var derivationPasses: [DerivationPassAnswer] = []
+    /// Voters for which this member waits before the first election after an upgrade.
+    @OptionalMember package var awaitedVoters: [String] = []
+    /// True while the leader proposes nothing, after `esep centre drain`.
+    @OptionalMember package var isDraining: Bool = false
 
     package init(
         leader: String?, term: UInt64, members: [MemberAnswer], territories: [TerritoryAnswer], level: UInt64?,
@@ -131,7 +141,7 @@ package struct TerritoryStatusAnswer: PlainAnswer {
     private var log: Log
     private var centre: Centre
     @OptionalMember package var seating: SeatingAnswer?
-    /// The last known level of the centre's group.
+    /// Major version of this territory's program.
     @OptionalMember package var level: UInt64?
     /// Addresses of the centre that give no line, while there is none.
     @OptionalMember package var lineFaults: [LineFaultAnswer] = []
@@ -211,14 +221,18 @@ package struct NodeStatusAnswer: PlainAnswer, DescribedValue {
     package var certificateDays: Int64
     /// Messages and connections of other nodes that were refused since the start.
     package var refusedMessages: UInt64 = 0
-    /// Values for monitoring systems; nil from a program without them.
+    /// Values for monitoring systems.
     @OptionalMember package var health: HealthAnswer?
     @OptionalMember package var seating: SeatingAnswer?
-    /// The last known level of the centre's group, and the highest level that this program supports.
+    /// Major versions of the centre's group and of this program. A territory reports its own version in both.
     @OptionalMember package var level: UInt64?
     @OptionalMember package var highestLevel: UInt64?
+    /// Nil at a territory.
+    @OptionalMember package var upgrade: UpgradeStage?
     /// Percentage of entries whose accounts follow the rules in force; nil if all do, and at a territory.
     @OptionalMember package var derivedPercent: UInt64?
+    /// Unfinished passes of the derivation, in the order in which they run.
+    @OptionalMember package var derivationPasses: [DerivationPassAnswer] = []
     /// Sentences about work that the operators should do soon.
     @OptionalMember package var warnings: [String] = []
     /// Limit for the node's data on the line; nil at the centre.
@@ -241,7 +255,8 @@ package struct NodeStatusAnswer: PlainAnswer, DescribedValue {
     private enum CodingKeys: String, CodingKey {
         case name, role, territory, cluster, version, state, reason, uptimeSeconds, records, entries, lineBytesRaw,
             lineBytesSent, residentBytes, diskFreeBytes, certificateDays, refusedMessages, health, seating, level,
-            highestLevel, derivedPercent, warnings, cap = "line_cap", backup, lineFaults, damage, rehearsal,
+            highestLevel, upgrade, derivedPercent, derivationPasses, warnings, cap = "line_cap", backup, lineFaults,
+            damage, rehearsal,
             unreadRecords, copies, partner
     }
 

@@ -161,7 +161,7 @@ package struct ConflictAnswer: PlainAnswer, DescribedValue {
         }
     }
 
-    /// Rule of the finding; empty for persons whose cards were one person below level 4, and for named subjects.
+    /// Rule of the finding; empty for persons whom a migration divided, and for named subjects.
     package var code: String
     /// Always two subjects.
     package var sides: [Side]
@@ -170,7 +170,7 @@ package struct ConflictAnswer: PlainAnswer, DescribedValue {
     package var day: String
     /// Equal for all pairs about which one decision is needed: the smallest subject in them.
     @OptionalMember package var question: String?
-    /// Facts that both persons' cards state; nil while the centre works below level 4.
+    /// Facts that both persons' cards state; nil if none were compared.
     @OptionalMember package var facts: ComparedFacts?
     /// True if the subjects count as one person now. Each side then has its own cards, and the entries of both.
     @OptionalMember package var isJoined: Bool = false

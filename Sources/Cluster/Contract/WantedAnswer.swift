@@ -79,14 +79,12 @@ package struct WantedAnswer: PlainAnswer, DescribedValue {
     package enum Gap: String, CaseIterable, MemberValue {
         /// The personal data of some records cannot be read.
         case unreadable
-        /// The centre derives the accounts again.
+        /// The centre derives the search registers again.
         case deriving
         /// Too many persons fit to compare all of them.
         case notCompared = "not_compared"
         /// More persons fit than the answer has.
         case cut
-        /// A centre of an earlier release shows no search of a blocked person.
-        case blocked
         /// The answer is about one person of a list, and another person of the list has an open search.
         case otherPerson = "other_person"
     }
@@ -131,24 +129,21 @@ extension WantedAnswer {
             (subjects[place].perhaps, subjects[place].searchesLeftOut) = ([], 0)
         }
         // Two holders of one IIN, or namesakes of one birthday: the question does not say which of them is meant.
-        let isOnePerson = answer.subjects.count(where: answer.isCertain) == 1
+        let isOnePerson = answer.subjects.count(where: \.isCertain) == 1
         let all = subjects.flatMap {
-            Self.searches(of: $0, isMeant: chosen != nil || isOnePerson && answer.isCertain($0))
+            Self.searches(of: $0, isMeant: chosen != nil || isOnePerson && $0.isCertain)
         }
         var numbers: Set<String> = []
         let searches = all.sorted { $0.urgency < $1.urgency }.filter { numbers.insert($0.entry.number).inserted }
         let omitted = chosen == nil ? answer.searchesLeftOut : 0
         let leftOut = Self.leftOut(of: subjects, omitted: omitted, shown: searches)
         let isCut = chosen == nil && answer.isCut || subjects.contains { $0.searchesLeftOut > 0 }
-        // A centre of an earlier release does not say whether it has compared everybody.
-        let isPartlyCompared =
-            answer.isPartlyCompared
-            || subjects.contains { answer.wanted == nil ? $0.hasTooManyNamesakes : $0.isPartlyCompared }
+        let isPartlyCompared = answer.isPartlyCompared || subjects.contains(where: \.isPartlyCompared)
         let hasOthers = fitting.contains { !Self.searches(of: $0, isMeant: false).isEmpty }
         let gaps: [(Gap, Bool)] = [
-            (.unreadable, answer.unreadRecords != nil), (.deriving, answer.derivedPercent != nil),
+            (.unreadable, answer.unreadRecords != nil),
+            (.deriving, answer.derivedPercent != nil && !answer.areSearchesDerived),
             (.notCompared, isPartlyCompared), (.cut, isCut && !isPartlyCompared && leftOut == 0),
-            (.blocked, answer.wanted == nil && subjects.contains { !$0.blocks.isEmpty && $0.accounts.isEmpty }),
             (.otherPerson, chosen != nil && searches.isEmpty && (hasOthers || answer.searchesLeftOut > 0)),
         ]
         let open = gaps.filter(\.1).map(\.0)
@@ -226,8 +221,6 @@ extension PersonFindAnswer {
     /// Returns the answer with `wanted`. Persons with an open search come first. Entries keep their released order.
     package func answeringFirst() -> PersonFindAnswer {
         var answer = self
-        // The member tells `WantedAnswer` that this centre shows the searches of blocked persons.
-        answer.wanted = WantedAnswer(state: .unknown, searches: [])
         let wanted = WantedAnswer(answer)
         func place(_ subjects: [String]) -> Int {
             wanted.searches.firstIndex { subjects.contains($0.subject) } ?? .max
@@ -241,11 +234,6 @@ extension PersonFindAnswer {
         }
         answer.wanted = wanted
         return answer
-    }
-
-    /// A centre of an earlier release does not say who is certain. Only a number counts there.
-    fileprivate func isCertain(_ subject: SubjectAnswer) -> Bool {
-        subject.isCertain || wanted == nil && subject.foundBy?.same.contains("number") == true
     }
 }
 

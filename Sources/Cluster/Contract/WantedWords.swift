@@ -77,7 +77,7 @@ package struct WantedWords {
         return search.map { "\(word): \(measure($0).uppercased())" } ?? word
     }
 
-    /// Returns the remarks on an account entry with fact and day. A centre of an earlier release sends only codes.
+    /// Returns the remarks on an account entry with fact and day. A code without a ground gets its general text.
     package func remarks(_ codes: [String], _ grounds: [RemarkAnswer]) -> [String] {
         codes.map { code in
             if code == ConflictMark.code {
@@ -272,10 +272,6 @@ extension WantedWords {
                 en: "more persons fit than are shown; add the birth date or the IIN",
                 kk: "сәйкес адамдар көрсетілгеннен көп; туған күнін немесе ЖСН қосыңыз",
                 ru: "подходящих лиц больше, чем показано; добавьте дату рождения или ИИН")
-        case .blocked:
-            Labels(
-                en: "incomplete: the person's data are blocked", kk: "жауап толық емес: адамның деректері бұғатталған",
-                ru: "ответ неполный: данные лица заблокированы")
         case .otherPerson:
             Labels(
                 en: "this person has no open wanted notice, but another match has; compare the identity documents",

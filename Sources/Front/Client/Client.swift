@@ -277,10 +277,9 @@ package struct Client: Sendable {
     ) async throws -> ListPage {
         let (body, fields) = try await response(
             operation.path() + Self.queryText(query), operation, body: request?.bytes)
-        var page = try ListPage(
-            JSONReader.read(body), cursor: fields.first(name: ListPage.nextField),
-            total: fields.first(name: ListPage.totalField).flatMap { UInt64($0) }, of: operation,
-            query: Dictionary(query) { $1 }.compactMapValues(\.self))
+        var page = ListPage(
+            try JSONReader.read(body), cursor: fields.first(name: ListPage.nextField),
+            total: fields.first(name: ListPage.totalField).flatMap { UInt64($0) })
         page.uncompared = fields.first(name: ListPage.uncomparedField).flatMap { UInt64($0) } ?? 0
         return page
     }

@@ -2,7 +2,7 @@ package import Terminal
 
 /// Result of `GET /readyz` at one address. The request carries no credential.
 package enum Probe: Sendable {
-    /// - Parameter cluster: the header `Esep-Cluster`; nil for a node of an earlier release.
+    /// - Parameter cluster: the header `Esep-Cluster`; nil if the server does not send it.
     case responded(cluster: String?, isReady: Bool)
     case failed(Failure)
 }

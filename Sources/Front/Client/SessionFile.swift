@@ -12,7 +12,7 @@ package struct SessionFile: Sendable {
         /// Role of the officer, so that commands omit requests that the node would refuse.
         package var role: String
         package var session: String
-        /// Header `Esep-Cluster` at the sign-in; nil for a directory, or a node of an earlier release.
+        /// Header `Esep-Cluster` at the sign-in; nil for a directory, or if the server did not send it.
         @OptionalMember package var cluster: String?
         /// Absolute paths of the TLS options of the sign-in.
         @OptionalMember package var authority: String?

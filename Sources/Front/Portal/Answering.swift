@@ -89,8 +89,6 @@ package struct Answering: Sendable {
         guard let missing = given.first(where: { !$0.1.isReason })?.0,
             !node.answersLooksWithoutBasis
         else { return }
-        // The feed of release 4 has no options for reasons, so its jobs can get them only after the upgrade.
-        if call.operation == .feedFacts, try await asked(node.quickStatus).level == 4 { return }
         throw NodeError(
             .forbidden, "A query for personal data needs a basis and a purpose. Nothing was shown.",
             remedy: "Add --basis and --purpose. The audit log stores them.", field: missing

@@ -40,7 +40,7 @@ extension Answering {
     func send(_ question: Question) async throws(NodeError) -> [UInt8] {
         let operation = question.call.operation
         // The response to a check must not queue behind parts, and that to a write cannot be requested again.
-        guard operation.workload != .checks, operation.isRead || operation.isInterruptible, node.featureLevel >= 6
+        guard operation.workload != .checks, operation.isRead || operation.isInterruptible
         else { return try await node.forward(Forwarding.bytes(question)) }
         let client = operation.isInterruptible ? ClientPresence.current : nil
         // A follower falls back to the leader after an interrupted count.

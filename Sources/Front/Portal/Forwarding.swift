@@ -105,7 +105,7 @@ package enum Forwarding {
         var head: [JSONValue.Member] = [
             .init("status", .integer(Int64(reply.status))), .init("type", .string(reply.contentType)),
         ]
-        // An older node knows only the first of these marks.
+        // A list that omits damaged records is incomplete, too.
         if reply.isIncomplete || reply.unreadable != nil { head.append(.init("incomplete", .bool(true))) }
         if let names = reply.unreadable { head.append(.init("unreadable", .string(names))) }
         if reply.blockCount > 0 { head.append(.init("blocks", .count(reply.blockCount))) }

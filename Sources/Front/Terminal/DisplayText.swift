@@ -1,7 +1,7 @@
 /// Formatting of numbers, sizes, ages and foreign text for a terminal.
 package enum DisplayText {
-    /// Formats a level. It is unknown if the node is not connected or runs the first release.
-    package static func level(_ number: UInt64?) -> String { number.map(String.init) ?? "?" }
+    /// Formats a major version. It is unknown if the node is not connected.
+    package static func majorVersion(_ number: UInt64?) -> String { number.map(String.init) ?? "?" }
 
     /// Returns the number of terminal columns that a text takes. East Asian characters take two, combining marks none.
     package static func width(_ text: String) -> Int {

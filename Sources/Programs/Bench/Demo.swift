@@ -72,11 +72,6 @@ package struct Demo {
         stage.servesNetwork = true
         let centre = try stage.centre()
         let accounts = try await centre.withClient { client in
-            // A later change of the level would derive all statistics again.
-            try await wait(for: "the newest feature level") {
-                let node = try JSONReader.read(try await client.bytes(.showNode))
-                return node["level"] == node["highest_level"]
-            }
             let accounts = try await addOfficers(client)
             try await registerSenders(client)
             return accounts

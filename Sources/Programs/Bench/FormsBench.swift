@@ -123,13 +123,6 @@ struct FormsBench {
             _ = try await Load.stream(file, count: count, to: client)
             try await NationBench.awaitEmptyBacklog(client)
         }
-        try await centre.withClient { client in
-            // A new level derives the facts again, and would drop the copies.
-            try await NationBench.untilTrue("the newest level") {
-                let node = try JSONReader.read(try await client.bytes(.showNode))
-                return node["level"] == node["highest_level"]
-            }
-        }
         for node in [territory, centre] { node.end() }
         try facts.multiply(by: times)
     }

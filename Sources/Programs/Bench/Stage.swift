@@ -217,7 +217,7 @@ final class Stage {
         let second = try StageNode(name: code.lowercased() + "-2", directory: path(code.lowercased() + "-2"))
         let token = try Self.run(
             ["cluster", "token", "--territory", code, "--data", centre.directory], errors: .nullDevice)
-        // A new centre needs a moment for the level of partners.
+        // The centre can still be starting.
         try await Self.untilDone([
             "node", "join", "--token", token.trimmingCharacters(in: .whitespacesAndNewlines), "--partner", address,
             "--data", second.directory,

@@ -33,22 +33,24 @@ struct ClusterStatusCommand: NodeCommand {
         switch status {
         case .centre(let centre):
             var table = Table(
-                .text("member"), .text("role"), .text("state"), .number("applied"), .number("highest level"))
+                .text("member"), .text("role"), .text("state"), .number("applied"), .number("release"),
+                .text("upgrade"))
             for member in centre.members {
                 table.add(
                     member.name, member.role, member.state, GroupText.applied(member.applied, state: member.state),
-                    DisplayText.level(member.highestLevel))
+                    DisplayText.majorVersion(member.highestLevel), GroupText.stage(member.upgrade))
             }
             let troubles = centre.members.compactMap { one in one.trouble.map { "\n\(one.name): \($0)" } }
             let seatings = centre.territories.compactMap { one in
                 one.seating.map { "\n" + SeatingText.text($0, of: one.territory) }
             }
-            let outlook = LevelOutlook(centre).map { "\n\($0.text)" } ?? ""
+            let drain = centre.isDraining ? ", drained" : ""
+            let release = DisplayText.majorVersion(centre.level)
             return """
-                leader \(centre.leader ?? "none"), term \(centre.term), level \(DisplayText.level(centre.level))
+                leader \(centre.leader ?? "none"), term \(centre.term), release \(release)\(drain)
                 \(table.text)\(troubles.joined())\(LinkFaultText.lines(centre.lineFaults))\
-                \(missingVoters(centre.members, leader: centre.leader))\(outlook)\
-                \(DerivationText.note(centre.derivedPercent))
+                \(missingVoters(centre))\
+                \(DerivationText.passes(centre.derivationPasses))
 
                 \(TerritoryList.text(centre.territories))
                 """ + seatings.joined()
@@ -58,7 +60,6 @@ struct ClusterStatusCommand: NodeCommand {
             table.add("at the centre", DisplayText.grouped(node.frontier))
             table.add("backlog", DisplayText.grouped(node.backlog))
             table.add("centre", "\(node.centreAddress), \(node.isConnected ? "connected" : "offline")")
-            table.add("centre's level", DisplayText.level(node.level))
             return table.text + LinkFaultText.lines(node.lineFaults)
                 + (node.seating.map { "\n\n" + SeatingText.text($0, of: node.territory) } ?? "")
         }
@@ -66,11 +67,14 @@ struct ClusterStatusCommand: NodeCommand {
 }
 
 extension ClusterStatusCommand {
-    /// Returns a line with the voters to start if there are too few to elect a leader; otherwise empty.
-    private static func missingVoters(_ members: [MemberAnswer], leader: String?) -> String {
-        let voters = members.filter { $0.role == "voter" }
+    /// Returns a line with the voters that an election needs; empty if there is a leader, or if none is missing.
+    private static func missingVoters(_ centre: CentreStatusAnswer) -> String {
+        guard centre.awaitedVoters.isEmpty else {
+            return "\nThe first election after the upgrade waits for \(centre.awaitedVoters.joined(separator: ", "))."
+        }
+        let voters = centre.members.filter { $0.role == "voter" }
         let away = voters.filter { $0.state == "unreachable" }.map(\.name)
-        guard leader == nil, let missing = MissingVoters(voters: voters.count, away: away) else { return "" }
+        guard centre.leader == nil, let missing = MissingVoters(voters: voters.count, away: away) else { return "" }
         return "\n\(missing.count): start \(missing.names)."
     }
 }
@@ -147,23 +151,15 @@ struct ClusterCheckCommand: Command {
         } else {
             for problem in check.critical { Console.say("CRITICAL: \(problem)") }
             for failure in check.failures { Console.say(failure) }
-            var table = Table(.text("restart now?"), .text("node"), .number("highest level"), .text("why"))
+            var table = Table(.text("restart now?"), .text("node"), .text("upgrade"), .text("why"))
             for verdict in check.verdicts {
                 table.add(
-                    verdict.isSafe ? "yes" : "NO", verdict.node, DisplayText.level(verdict.highestLevel), verdict.why)
+                    verdict.isSafe ? "yes" : "NO", verdict.node, GroupText.stage(verdict.upgrade), verdict.why)
             }
             Console.say(table.text)
-            Console.say("level \(DisplayText.level(check.level)) is in force")
-            // With --node, the answer has only one member, which says nothing about the group.
-            if node == nil,
-                let outlook = LevelOutlook(
-                    level: check.level, members: check.verdicts.map { ($0.node, $0.highestLevel) })
-            {
-                Console.say(outlook.text)
-            }
             Console.say(
                 "\(check.leader) leads; voters connected: \(check.live), needed for a quorum: \(check.quorum), "
-                    + "can still fail: \(check.spare)")
+                    + "can still fail: \(check.tolerated)")
             if let arrivals = check.arrivals { Console.say(arrivals) }
             for warning in check.otherWarnings { Console.say("warning: \(warning)") }
             for setting in check.lenientSettings { Console.say("setting: \(setting)") }

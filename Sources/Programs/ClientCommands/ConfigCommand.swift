@@ -40,12 +40,6 @@ struct ClusterConfig: NodeCommand {
 
               esep cluster config --territory KZ-75 --bandwidth 16K --hours 20:00-06:00 \\
                 --act 4-o --basis "tariff" --data centre-1
-
-            After a rolling upgrade with `esep node start --highest-level`, --level finalises the upgrade: it raises \
-            the feature level of the centre and the territories without a restart. It needs no --act, and is refused \
-            while a centre member is unreachable or runs an older version. You cannot downgrade afterwards.
-
-              esep cluster config --level 6 --data centre-1
             """)
 
     enum Intake: String, ExpressibleByArgument, CaseIterable { case take, refuse }
@@ -64,8 +58,6 @@ struct ClusterConfig: NodeCommand {
     @Option(help: "The territory's code.") var territory: String?
     @Option(help: "Limit in bytes per second, such as 16K. The minimum is 1K.") var bandwidth: ByteSize?
     @Option(help: "Hours of the day (UTC+5) in which data is sent: 20:00-06:00.") var hours: DayHours?
-    @Option(help: ArgumentHelp("Finalise an upgrade by raising the cluster to this feature level.", valueName: "n"))
-    var level: UInt32?
     @Option(help: "The number of the official order that authorises this action.") var act: String?
     @Option(help: "The date of the order, such as 2026-03-31. Default: today.") var date: String?
     @Option(help: "The legal basis of the change: an article, an order or a request.") var basis: String?
@@ -87,13 +79,10 @@ struct ClusterConfig: NodeCommand {
             throw ValidationError("Name the territory whose bandwidth is limited: --territory KZ-75.")
         }
         let changes = territory != nil || changesRules
-        guard level == nil || !changes && act == nil && basis == nil else {
-            throw ValidationError("Raise the level in a separate command, without other settings and without an act.")
-        }
         guard !changes || act != nil && basis != nil else {
             throw ValidationError("A change needs an act: add --act NUMBER --basis ARTICLE.")
         }
-        guard changes || level != nil || act == nil && basis == nil && !dryRun else {
+        guard changes || act == nil && basis == nil && !dryRun else {
             throw ValidationError(
                 """
                 Name the setting to change: --unregistered-senders, --looks-without-basis, --officers, \
@@ -102,17 +91,7 @@ struct ClusterConfig: NodeCommand {
         }
     }
 
-    private func raise(to level: UInt32) async throws {
-        let answer: LevelAnswer = try await connection.withClient {
-            try await $0.ask(.raiseLevel, LevelRequest(level: UInt64(level), isDryRun: dryRun))
-        }
-        guard !json else { return Console.say(answer.json) }
-        if dryRun { Console.say("all members of the centre support level \(level)") }
-        Console.say("level \(answer.level) is in force" + (answer.changed ? "" : "; nothing was changed"))
-    }
-
     func execute() async throws {
-        if let level { return try await raise(to: level) }
         let fields = ActFields(number: act ?? "", date: date ?? today.text, basis: basis ?? "")
         if let territory {
             let request = BodyChangeRequest(

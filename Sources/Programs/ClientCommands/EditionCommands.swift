@@ -61,9 +61,6 @@ struct CatalogueExport: Command {
     @Argument(help: ArgumentHelp("An empty or new folder.", valueName: "dir")) var folder: String
     @Option(help: "The edition in force on this day. Default: the day that names the folder, or else today.") var at:
         String?
-    @Flag(
-        help: "Accepted for compatibility. The centre adopts the card kinds of a new release automatically.")
-    var coming = false
     @OptionGroup var connection: Connection
 
     mutating func validate() throws {
@@ -78,7 +75,6 @@ struct CatalogueExport: Command {
         }
         let first = Day(text: URL(fileURLWithPath: folder).lastPathComponent)
         let day = at.flatMap { Day(written: $0) } ?? first ?? today
-        guard !coming else { throw EditionFolder.nothingComes }
         connection.warnOfBuiltInLaw()
         var source = try await EditionFolder.inForce(at: day, connection.explicit)
         // This file names the first day and the act of the exported edition. The new edition would replace that one.
@@ -161,21 +157,17 @@ struct CatalogueEnact: NodeCommand {
                 --basis "Law 510" --data centre
             """)
 
-    @Argument(help: ArgumentHelp("The folder of the edition.", valueName: "dir")) var folder: String?
-    @Flag(
-        help: "Accepted for compatibility. The centre adopts the card kinds of a new release automatically.")
-    var coming = false
+    @Argument(help: ArgumentHelp("The folder of the edition.", valueName: "dir")) var folder: String
     @Option(help: "The edition's effective date. Default: from edition.json or the folder's name.") var from: String?
     @OptionGroup var act: ActOptions
     @OptionGroup var target: NodeOptions
 
     mutating func validate() throws {
         try DayOption.check([("--from", from)])
-        guard (folder != nil) != coming else { throw ValidationError("Give the folder of an edition, or --coming.") }
     }
 
     func execute() async throws {
-        let source = try await source(from: from.flatMap { Day(written: $0) })
+        let source = try EditionFolder.folder(folder, from: from.flatMap { Day(written: $0) })
         let request = EditionEnactRequest(
             from: source.from.text,
             files: source.files.sorted { $0.key < $1.key }.map {
@@ -189,11 +181,6 @@ struct CatalogueEnact: NodeCommand {
         }
         guard let answer: EditionAnswer = try await fetch(.enactEdition, request) else { return }
         Console.say(CatalogueEditions.table([answer]))
-    }
-
-    private func source(from day: Day?) async throws -> EditionSource {
-        if let folder { return try EditionFolder.folder(folder, from: day) }
-        throw EditionFolder.nothingComes
     }
 }
 
@@ -275,11 +262,6 @@ package enum EditionFolder {
         }
         return try await connection.withClient { try await files(at: day, $0) }
     }
-
-    /// Answer to `--coming`, by which clusters of release 3.0.0 took the cards and forms of a new release.
-    static let nothingComes = Failure(
-        "The centre takes the cards and forms of a new release by itself, when all its nodes run it. Nothing changed.",
-        remedy: "Leave out --coming.")
 
     private static func files(at day: Day, _ client: Client) async throws -> EditionSource {
         let answer: EditionFilesAnswer = try await client.ask(.showEdition, query: [("at", day.text)])

@@ -90,7 +90,7 @@ package struct FeedCommand: Command {
                 guard answer.layout != nil, answer.layout == layout else {
                     throw Failure(
                         "The node's edition or release does not match the start of the feed. The feed is incomplete.",
-                        remedy: "Export the list of pages again, and repeat the feed at an upgraded node.", exit: 1)
+                        remedy: "Export the list of pages again, and repeat the feed.", exit: 1)
                 }
                 script.advance(by: answer)
             }

@@ -25,6 +25,26 @@ package enum GroupText {
         index == 0 && state == "unreachable" ? unknown : DisplayText.grouped(index)
     }
 
+    static func stage(_ stage: UpgradeStage?) -> String { stage?.rawValue ?? unknown }
+
+    package static func text(_ answer: DrainAnswer) -> String {
+        let order = answer.stopOrder.joined(separator: ", ")
+        var lines =
+            answer.isDone
+            ? ["drained: all connected members have applied entry \(answer.index)"]
+            : ["\(answer.leader) leads, and its log ends at entry \(answer.index); nothing was changed"]
+        lines.append("Stop the members in this order, the leader last: \(order)")
+        if !answer.absent.isEmpty {
+            lines.append(
+                "warning: not connected: \(answer.absent.joined(separator: ", ")). After an upgrade, the first "
+                    + "election waits for absent voters, and absent members fetch a snapshot.")
+        }
+        if answer.isDone {
+            lines.append("The drain ends by itself in \(answer.endsAfterSeconds) s. Repeat the command to extend it.")
+        }
+        return lines.joined(separator: "\n")
+    }
+
     package static func text(_ answer: MemberChangeAnswer) -> String {
         let (before, after) = (answer.before, answer.after)
         var table = Table(.text(""), .text("before"), .text("after"))
@@ -34,9 +54,8 @@ package enum GroupText {
         table.add("failures tolerated", "\(before.tolerated)", "\(after.tolerated)")
         table.add("voters connected now", "\(before.live)", "\(after.live)")
         let warning = answer.warning.isEmpty ? [] : ["warning: \(answer.warning)"]
-        let isChanged = answer.isChanged ?? answer.isDone
         let unchanged = answer.isDone ? "done: the change was already in effect" : "nothing was changed"
-        return ([table.text] + warning + [isChanged ? "done" : unchanged]).joined(separator: "\n")
+        return ([table.text] + warning + [answer.isChanged ? "done" : unchanged]).joined(separator: "\n")
     }
 
     /// Returns the text for the end of a recovery, which changes no member.

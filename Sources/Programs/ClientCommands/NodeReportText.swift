@@ -6,7 +6,7 @@ enum NodeReportText {
     /// Returns a table with a row for each node, and the last errors below it. Empty if no node has reported.
     static func table(_ territories: [TerritoryAnswer]) -> String {
         var table = Table(
-            .text("territory"), .text("release"), .number("highest level"), .number("disk free"),
+            .text("territory"), .text("release"), .number("disk free"),
             .text("certificate until"), .text("last backup"), .text("rehearsed restore"),
             .text("reported (UTC+5)"))
         for one in territories {
@@ -27,7 +27,7 @@ enum NodeReportText {
     /// Returns names and values of a report, for a table of one node.
     static func rows(_ report: NodeReportAnswer) -> [(name: String, value: String)] {
         [
-            ("release", report.release), ("highest level", DisplayText.level(report.highestLevel)),
+            ("release", report.release),
             ("disk free", report.diskFreeBytes.map(DisplayText.bytes) ?? "?"),
             ("certificate until", report.certificateEnd.map { String(LocalTime.text($0).prefix(10)) } ?? "?"),
             ("last backup", text(report.backup)), ("rehearsed restore", text(report.rehearsal)),

@@ -61,7 +61,7 @@ struct PersonalPlan: NodeCommand {
             takes minutes for a million records. It finds the person's numbers, and two adjacent names, such as \
             Akhmetov Y.
 
-            Cards registered below feature level 5 can contain unencrypted free text. A restriction or destruction \
+            Some stored cards contain unencrypted free text. A restriction or destruction \
             hides it in responses, but it remains in the nodes' files. --clear-texts lists all such records.
             """)
 
@@ -430,7 +430,7 @@ enum PlanText {
         var table = Table(.text("record"), .text("kind"), .text("territory"), .text("unencrypted text"))
         for one in records { table.add(one.number, one.kind, one.territory, one.clearTexts.joined(separator: ", ")) }
         return table.text
-            + "\nThese texts are from before level 5. An act hides them in answers, but they stay in files and backups."
+            + "\nThese texts are stored unencrypted. An act hides them in answers, but they stay in files and backups."
     }
 
     private static func marked(_ text: PersonalTextAnswer) -> String {

@@ -100,19 +100,13 @@ extension PluginResult {
     package init(_ check: ClusterCheckAnswer) {
         let state: State =
             if check.live < check.quorum || !check.critical.isEmpty { .critical } else {
-                check.spare == 0 || !check.warnings.isEmpty ? .warning : .ok
+                check.tolerated == 0 || !check.warnings.isEmpty ? .warning : .ok
             }
         let text = "\(check.leader) leads, \(check.live) voters connected, quorum \(check.quorum)."
         let failures = check.failures.map { $0.hasSuffix(".") ? $0 : $0 + "." }
         let summary: [String] = [text, check.arrivals].compactMap(\.self)
         self.init(
             "CENTRE", state, (check.critical + failures + summary + check.otherWarnings).joined(separator: " "),
-            figures: ["live=\(check.live)", "quorum=\(check.quorum)", "tolerated=\(check.spare)"])
+            figures: ["live=\(check.live)", "quorum=\(check.quorum)", "tolerated=\(check.tolerated)"])
     }
-}
-
-extension ClusterCheckAnswer {
-    /// Number of connected voters that can still fail. Earlier releases count voters that are not connected in
-    /// `tolerated`.
-    var spare: UInt64 { live - min(live, quorum) }
 }

@@ -107,17 +107,8 @@ struct ReportRun: Command {
             let report = try await count(client, withCuts: isSeries && (cuts || format != .table))
             return (report, format == .table ? await client.heldBackNote() : "")
         }
-        // A node of an earlier release can ignore the question for a section.
-        if let section, report.section == nil {
-            throw Failure(
-                "The node has not counted section \(section).", remedy: "Upgrade all nodes of the centre.")
-        }
-        if at != nil, report.recount == nil {
-            throw Failure(
-                "The centre cannot count at an earlier position.", remedy: "Upgrade all nodes of the centre.")
-        }
         if cuts, isSeries, report.parts.isEmpty {
-            Console.complain("No breakdown was returned: these figures have none, or the centre needs an upgrade.")
+            Console.complain("No breakdown was returned: these figures have none.")
         }
         let shown = report.withoutZerosOfMissingData
         switch format {

@@ -16,11 +16,11 @@ struct PersonConflicts: NodeCommand {
             possible match for a wanted person. Pairs with a wanted person come first. Esep never links these pairs \
             automatically. Decide with `esep person link` or `esep person unlink`. The query is audited.
 
-            --divided lists persons who were treated as one until the upgrade to feature level 4. One of them may have \
+            --divided lists persons who were treated as one until an upgrade divided them. One of them may have \
             received the other's data. A decision removes the pair from the list.
             """)
 
-    @Flag(help: "Only persons who were treated as one below feature level 4.") var divided = false
+    @Flag(help: "Only persons who were treated as one until an upgrade divided them.") var divided = false
     @OptionGroup var paging: PageOptions
     @OptionGroup var basis: BasisOptions
     @OptionGroup var target: NodeOptions

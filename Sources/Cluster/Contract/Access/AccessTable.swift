@@ -100,7 +100,7 @@ package enum AccessTable {
         listMembers         -         -          -       -         -   S       S        -
         changeMembers       -         -          -       -         -   -       S?       -
         transferLead        -         -          -       -         -   -       S        -
-        raiseLevel          -         -          -       -         -   -       S        -
+        drainCentre         -         -          -       -         -   -       S        -
         checkCluster        -         -          -       -         -   S       S        -
         stopNode            -         -          -       -         -   -       S        -
         trustClock          -         -          -       -         -   -       S        -

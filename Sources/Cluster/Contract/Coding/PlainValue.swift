@@ -78,8 +78,7 @@ package protocol MemberWrapper: MemberValue {}
     package static var presence: Presence { .optional }
 }
 
-/// Property that is empty, 0 or false if its member is absent. Requests can omit the member, and so can answers of
-/// earlier releases.
+/// Property that is empty, 0 or false if its member is absent. Requests can omit the member.
 @propertyWrapper package struct DefaultedMember<Value: MemberValue>: MemberWrapper {
     package var wrappedValue: Value
 

@@ -9,7 +9,7 @@ package enum StatusMetrics {
         var families = own(node) + [lineFaults(node), seating(node)]
         if let health = node.health { families += own(health) }
         switch cluster {
-        case .centre(let centre): families += group(centre) + group(node) + territories(centre, node)
+        case .centre(let centre): families += group(centre) + group(node) + upgrade(node) + territories(centre, node)
         case .territory(let territory): families += line(territory, node.health) + [copies(node)]
         }
         return families
@@ -38,8 +38,8 @@ package enum StatusMetrics {
         return [
             MetricFamily("esep_node_info", .gauge, "Name, role and version of this node.", [.init(labels, 1)]),
             MetricFamily("esep_state", .gauge, "1 for the present state of this node.", states),
-            gauge("esep_level", "Active feature level of the centre, as this node knows it.", node.level),
-            gauge("esep_highest_level", "Highest feature level that this binary supports.", node.highestLevel),
+            gauge("esep_level", "Major version of the centre's group; at a territory, its own.", node.level),
+            gauge("esep_highest_level", "Major version of this binary.", node.highestLevel),
             gauge("esep_uptime_seconds", "Time since the start of this node.", node.uptimeSeconds),
             gauge("esep_disk_free_bytes", "Free space on the disk of the node's directory.", node.diskFreeBytes),
             gauge(
@@ -140,6 +140,21 @@ package enum StatusMetrics {
         ]
     }
 
+    private static func upgrade(_ node: NodeStatusAnswer) -> [MetricFamily] {
+        let stages = UpgradeStage.allCases.map { stage in
+            MetricFamily.Sample([.init("state", stage.rawValue)], stage == node.upgrade ? 1 : 0)
+        }
+        let remaining = node.derivationPasses.compactMap { one in
+            one.remainingSeconds.map { MetricFamily.Sample([.init("pass", one.pass.rawValue)], Double($0)) }
+        }
+        return [
+            MetricFamily("esep_upgrade_state", .gauge, "1 for the upgrade state of this member's store.", stages),
+            MetricFamily(
+                "esep_derivation_remaining_seconds", .gauge,
+                "Estimated time until the end of each unfinished pass of the derivation.", remaining),
+        ]
+    }
+
     /// Returns the state of the territories, which only the leader knows.
     private static func territories(_ centre: CentreStatusAnswer, _ node: NodeStatusAnswer) -> [MetricFamily] {
         guard node.health?.group?.isLeader == true else { return [] }
@@ -200,7 +215,7 @@ package enum StatusMetrics {
         }
         func seconds(_ moment: String?) -> Double { Double((NodeReportAnswer.milliseconds(moment) ?? 0) / 1_000) }
         return [
-            family("esep_territory_highest_level", "Highest feature level that the territory's binary supports.") {
+            family("esep_territory_highest_level", "Major version of the territory's binary.") {
                 Double($0.highestLevel)
             },
             family("esep_territory_disk_free_bytes", "Free space on the disk of the territory's node.") {

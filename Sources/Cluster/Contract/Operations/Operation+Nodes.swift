@@ -195,12 +195,12 @@ extension Operation {
             "/v1/members/transfer", .operatorCentre, "Transfer leadership of the centre to another voter.",
             example: TransferRequest(node: "centre-2", isDryRun: true),
             answer: .one(TransferAnswer.self)))
-    package static let raiseLevel = Operation(
-        "raiseLevel",
+    package static let drainCentre = Operation(
+        "drainCentre",
         .post(
-            "/v1/level", .operatorCentre,
-            "Finalise an upgrade by raising the cluster's feature level, including on pinned nodes.",
-            example: LevelRequest(level: 5, isDryRun: true), answer: .one(LevelAnswer.self)))
+            "/v1/centre/drain", .operatorCentre,
+            "Pause all writes for two minutes, and wait until the connected members have applied the last entry.",
+            example: DrainRequest(isDryRun: true), answer: .one(DrainAnswer.self)))
     package static let checkCluster = Operation(
         "checkCluster",
         .get(
@@ -242,7 +242,7 @@ extension Operation {
 
     static let nodes = [
         showStatus, showNode, showJournal, searchJournal, issueToken, issueCertificate, listMembers, changeMembers,
-        transferLead, raiseLevel, checkCluster, stopNode, trustClock, listLogMessages, startBackup, showBackup,
+        transferLead, drainCentre, checkCluster, stopNode, trustClock, listLogMessages, startBackup, showBackup,
     ]
 
     package static let exportBundle = Operation(

@@ -156,7 +156,7 @@ extension Operation {
             "/v1/persons/conflicts", .operatorCentre,
             "List possible duplicate persons that need a decision. Audited.", traits: [.isLong],
             query: [
-                .flag("divided", "persons who were treated as one below feature level 4."),
+                .flag("divided", "persons who were treated as one until an upgrade divided them."),
                 .optional("subjects", "Compare these subjects instead, such as 17,204."), .cursor, .limit, .basis,
                 .purpose,
             ], answer: .list(ConflictAnswer.self)))

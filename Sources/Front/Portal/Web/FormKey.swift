@@ -10,7 +10,7 @@ struct FormKey: Sendable {
 
     /// Makes the key. It lasts until the node ends if the node has no private key.
     init(of node: NodeIdentity) {
-        // Earlier releases kept another key in clear.
+        // A stored directory can contain an unused key in clear.
         unlink(node.directory + "/pages.key")
         guard let own = node.keyPEM else {
             key = SymmetricKey(size: .bits256)

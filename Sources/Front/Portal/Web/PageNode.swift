@@ -33,7 +33,7 @@ struct PageNode: Asking {
         _ operation: Contract.Operation, query: [String: String], body: JSONValue?
     ) async throws(ProblemAnswer) -> ListPage {
         let (json, reply) = try await reply(operation, names: [:], query: query, body: body)
-        var page = try ListPage(json, cursor: reply.cursor, total: reply.total, of: operation, query: query)
+        var page = ListPage(json, cursor: reply.cursor, total: reply.total)
         page.uncompared = reply.uncompared
         return page
     }

@@ -32,8 +32,7 @@ enum RequestText {
 extension Client {
     func describedRequest(_ number: UInt64, query: [(String, String?)] = []) async throws -> ApprovalAnswer {
         let found: [ApprovalAnswer] = try await list(.listApprovals, query: [("describe", String(number))] + query)
-        // A node of an earlier release responds with all requests.
-        guard let approval = found.first(where: { $0.number == number }) else {
+        guard let approval = found.first else {
             throw Failure("There is no request \(number).", remedy: "See `esep approve list`.")
         }
         return approval

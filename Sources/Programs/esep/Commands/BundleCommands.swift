@@ -38,7 +38,7 @@ struct BundleExport: Command {
             its name.
 
             After a loss of data, the centre can lack entries that it had confirmed. Its receipt makes the next bundle \
-            begin with them. Below feature level 5, `esep bundle import` names the first one: give it with --from.
+            begin with them.
 
               esep bundle export --to /media/stick/kz-75.bundle --max-size 600M --data kz-75
             """)

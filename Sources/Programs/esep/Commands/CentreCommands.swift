@@ -6,8 +6,9 @@ import Terminal
 
 struct CentreCommands: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "centre", abstract: "Change the centre's Raft membership, and recover from a lost quorum.",
-        subcommands: [MemberCommands.self, RecoverCommands.self])
+        commandName: "centre",
+        abstract: "Change the centre's Raft membership, drain it, and recover from a lost quorum.",
+        subcommands: [MemberCommands.self, CentreDrain.self, RecoverCommands.self])
 }
 
 struct MemberCommands: AsyncParsableCommand {

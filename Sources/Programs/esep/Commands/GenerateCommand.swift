@@ -13,7 +13,7 @@ struct GenerateCommand: Command {
             The same seed and catalogue give the same bytes. The command uses the built-in catalogue, or with --data \
             or --address the node's catalogue. No real person can have the generated numbers. With --faults, a share \
             of the documents is invalid in known ways. A few thousand documents break every rule that a document can \
-            break. For a cluster that has not reached the newest feature level, give --data or --address.
+            break.
 
             Articles occur as often as in the territory's offences of a real year, and severities as often as in the \
             country. Without --from, the events lie in the last 60 days, and most cards are written on the last \

@@ -13,7 +13,6 @@ struct NodeCommands: AsyncParsableCommand {
         subcommands: [
             NodeInit.self, NodeJoin.self, NodeStart.self, NodeStop.self, NodeStatusCommand.self, NodeVerify.self,
             NodeAdopt.self, NodeMoved.self, NodeAddress.self, NodeSecret.self, NodeTrustClock.self, NodeReport.self,
-            NodeDowngrade.self,
         ])
 }
 
@@ -36,18 +35,12 @@ struct NodeInit: Command {
     @Option(help: ArgumentHelp("Also serve the HTTP API at this address.", valueName: "host:port")) var http: String?
     @Option(help: ArgumentHelp("Store the operator's secret here instead of in the directory.", valueName: "file"))
     var secretFile: String?
-    @Option(
-        help: ArgumentHelp(
-            "Accepted for compatibility and ignored. Pin the feature level with `esep node start --highest-level`.",
-            valueName: "n"))
-    var highestLevel: UInt32?
     @Flag(help: "Print JSON.") var json = false
 
     mutating func validate() throws {
         guard role == "centre" else {
             throw ValidationError("--role is centre. For a territory, use `esep node join --token`.")
         }
-        try checkLevel(highestLevel)
         try checkListening(listen, "--listen")
         if let http { try checkAddress(http, "--http") }
     }
@@ -55,7 +48,6 @@ struct NodeInit: Command {
     func execute() async throws {
         Secrecy.begin()
         let (house, directory, secretFile) = (Wiring.house, absolute(data), secretFile.map(absolute))
-        if let note = noteOnLevel(highestLevel) { Console.complain(note) }
         if let present = try house.initialisedCentre(
             directory: directory, name: name, listen: listen, http: http, secretFile: secretFile)
         {
@@ -227,12 +219,8 @@ struct NodeStatusCommand: NodeCommand {
         table.add("role", status.territory.map { "\(status.role) \($0)" } ?? status.role)
         table.add("cluster", status.cluster)
         table.add("version", status.version)
-        table.add(
-            "level",
-            "\(DisplayText.level(status.level)) in force, \(DisplayText.level(status.highestLevel)) known here")
-        if let percent = status.derivedPercent {
-            table.add("registers", "derived again by present rules: \(percent) %")
-        }
+        if let upgrade = status.upgrade { table.add("upgrade", upgrade.rawValue) }
+        for row in DerivationText.rows(status.derivationPasses) { table.add(row.name, row.text) }
         table.add("state", status.reason.isEmpty ? status.state : "\(status.state): \(status.reason)")
         if let hindrance = status.health?.hindrance, status.reason.isEmpty { table.add("cannot answer", hindrance) }
         table.add("up", DisplayText.age(status.uptimeSeconds))
@@ -398,18 +386,6 @@ final class ShownProgress: Sendable {
     }
 
     func finish() { bar.withLock { $0.finish() } }
-}
-
-/// Returns what a level means that no group has any more; nil for the others.
-func noteOnLevel(_ level: UInt32?) -> String? {
-    guard let level, level < Release.lowestLevel else { return nil }
-    return "--highest-level \(level) means \(Release.lowestLevel), the lowest level at which this program works"
-}
-
-/// Throws if this program does not have a level.
-func checkLevel(_ level: UInt32?) throws {
-    guard let level, !(1...Release.highestLevel).contains(level) else { return }
-    throw ValidationError("--highest-level is a number from 1 to \(Release.highestLevel), the levels of this program.")
 }
 
 extension VerifyReport.Check {

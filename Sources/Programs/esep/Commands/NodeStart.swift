@@ -30,10 +30,11 @@ struct NodeStart: Command {
             If the partner of a territory node is unreachable, the node continues, and new documents have only one \
             copy. With --copies 2 it refuses documents instead.
 
-            During an upgrade, --highest-level pins the centre to the feature level of the older version, until `esep \
-            cluster config --level` finalises the upgrade:
+            After an upgrade to a new major version, the centre elects a leader only when all voters run that version. \
+            If a voter cannot come back, start the others without waiting for it. If it was the leader, results of its \
+            last seconds can change. It fetches a snapshot when it returns.
 
-              esep node start --highest-level 5 --data centre-1
+              esep node start --without-absent-voters --data centre-1
             """)
 
     @Option(help: ArgumentHelp("The node's directory.", valueName: "dir")) var data: String
@@ -84,21 +85,14 @@ struct NodeStart: Command {
             "IP address of a reverse proxy in front of this node. X-Forwarded-For is trusted only from this address.",
             valueName: "address"))
     var httpBehind: String?
-    @Option(
-        help: ArgumentHelp(
-            """
-            Pin the node to at most this feature level, so that the centre keeps its level and a downgrade remains \
-            possible. Default: the highest level that this version supports.
-            """,
-            valueName: "n"))
-    var highestLevel: UInt32?
+    @Flag(help: "At the centre: elect the first leader after an upgrade without waiting for absent voters.")
+    var withoutAbsentVoters = false
     @Option(
         help: ArgumentHelp(
             "At a territory: with 2, refuse documents while they cannot be replicated to the partner.", valueName: "1|2"
         ))
     var copies = 1
-    @Flag(
-        help: "At the centre: start no deferred work and no feature level upgrade. Use this if either stops the node.")
+    @Flag(help: "At the centre: start no deferred work. Use this if such work stops the node.")
     var holdWork = false
     @Option(help: "The least severe messages to log: debug, info, notice, warning, error.") var logLevel = "info"
 
@@ -121,7 +115,6 @@ struct NodeStart: Command {
         guard !httpExactNames || !httpName.isEmpty else {
             throw ValidationError("--http-exact-names needs --http-name.")
         }
-        try checkLevel(highestLevel)
         guard (1...2).contains(copies) else { throw ValidationError("--copies is 1 or 2.") }
         guard Logger.Level(rawValue: logLevel) != nil else {
             throw ValidationError("--log-level is debug, info, notice, warning or error.")
@@ -137,7 +130,6 @@ struct NodeStart: Command {
         LoggingSystem.bootstrap { _ in LineLog(level: level) }
         Instruments.begin()
         let logger = Logger(label: "esep")
-        if let note = noteOnLevel(highestLevel) { logger.notice("\(note)") }
         let files = OpenFileLimit.raise()
         if files.isShort {
             logger.warning(
@@ -151,8 +143,9 @@ struct NodeStart: Command {
             OpenOptions(
                 directory: absolute(data), secretFile: secretFile.map(absolute), peer: peer,
                 httpNames: httpCert == nil ? (httpExactNames ? [""] : []) + httpName : nil,
-                httpAuthority: httpAuthority.flatMap { SigningAuthority(rawValue: $0) }, highestLevel: highestLevel,
-                doesOwnWork: !holdWork, copies: copies))
+                httpAuthority: httpAuthority.flatMap { SigningAuthority(rawValue: $0) },
+
+                doesOwnWork: !holdWork, copies: copies, waitsForAbsentVoters: !withoutAbsentVoters))
         let identity = node.identity
         let restart = Restart(directory: absolute(data))
         let access = NetworkAccess(

@@ -23,8 +23,8 @@ struct RecoverCommands: AsyncParsableCommand {
                  copies the files that will change, and prints a sentence. Run the command that it prints.
               4. esep centre recover verify, then esep node start.
               5. Territories send lost entries again, and these get their old numbers back. New numbers begin after a
-                 gap; below level 5, only when all have reported. esep cluster status names the territories that have
-                 not reported. esep centre recover go-on ends the wait for them.
+                 gap. esep cluster status names the territories that have not reported. esep centre recover go-on ends
+                 the wait for them.
               6. Other nodes join again with a token, in empty directories. The centre refuses their old numbers.
             """,
         subcommands: [RecoverPlanCommand.self, RecoverApply.self, RecoverVerify.self, RecoverGoOn.self])

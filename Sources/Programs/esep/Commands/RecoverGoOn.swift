@@ -12,9 +12,6 @@ struct RecoverGoOn: Command {
             accepts no entries from bundles of a territory that has not reported. This command ends both waits. \
             Documents in such bundles get new confirmed numbers. The operation is audited.
 
-            A centre below feature level 5 also assigns no new numbers until all have reported. After this command, \
-            the numbers of an offline territory may be reassigned to other records at such a centre.
-
               esep centre recover go-on --dry-run --data centre-3
             """)
 

@@ -263,10 +263,8 @@ package struct DecisionOperations {
                     + "Nothing was changed.",
                 remedy: "To correct it, enact an edition from a later day.", field: "files")
         }
-        // Voters of earlier releases would read a later text in another way.
-        try requireKnownToGroup(Level(number: UInt32(clamping: asked.level)))
         let defects = try NodeError.translated(store.defects(of: asked, on: SystemClock.today))
-        guard let first = defects.first else { return asked.renewed(to: law.catalogue.level).source }
+        guard let first = defects.first else { return asked.renewed().source }
         let others: Sentence =
             defects.count == 1 ? "" : " There are \(defects.count - 1) more: see `esep catalogue check`."
         throw NodeError(
@@ -287,22 +285,11 @@ package struct DecisionOperations {
         }
     }
 
-    /// Throws if a node of the centre does not know decisions of this level.
-    func requireKnownToGroup(_ level: Level) throws(NodeError) {
-        guard level > store.levelInForce.current else { return }
-        throw NodeError(
-            .refused,
-            "The centre works at level \(store.levelInForce.current.number), which does not know this act. "
-                + "Nothing was changed.",
-            remedy: "`esep cluster status` shows which nodes hold the level. Upgrade them, then repeat the command.")
-    }
-
     /// Returns signed decisions that can be committed now, or throws the reason why they would be refused.
     private func signed(
         _ matters: [Decision.Matter], _ act: ActRequest, _ caller: Caller
     ) throws(NodeError) -> [OwnAct] {
         try check(act)
-        for matter in matters { try requireKnownToGroup(matter.level) }
         var acts: [OwnAct] = []
         for matter in matters {
             var decision = Decision(

@@ -36,17 +36,27 @@ extension LawInForce {
         }
     }
 
-    func editionFiles(
-        on day: Day, decisions: [Decision], _ configuration: NodeConfiguration
-    ) -> EditionFilesAnswer {
-        let (from, level) = (catalogue.edition(on: day).from, current.level)
+    /// Warnings for `esep cluster check` about editions whose changes do not fit the present text of the law.
+    var renewalWarnings: [String] {
+        current.unrenewed.map { day in
+            let warning: Sentence = """
+                The edition from \(day.text) lacks the rules that this release has added, because its own changes do \
+                not fit them. Run `esep catalogue export` without a node, repeat the changes in those files, and enact \
+                them from a later day.
+                """
+            return warning.text
+        }
+    }
+
+    func editionFiles(on day: Day, decisions: [Decision]) -> EditionFilesAnswer {
+        let from = catalogue.edition(on: day).from
         // A later decision has replaced an earlier one with the same first day.
         for decision in (decisions + current.lost).reversed() {
             if case .editionEnacted(let text) = decision.matter, text.from == from {
-                return EditionFilesAnswer(NationLaw.source(of: text, at: level).source)
+                return EditionFilesAnswer(NationLaw.source(of: text).source)
             }
         }
-        let own = ReleasedLaw.sources(at: Int(level.number), of: configuration.beginning)
+        let own = EditionSource.embedded()
         return EditionFilesAnswer(own.first { $0.from == from } ?? EditionSource(from: from, files: [:]))
     }
 }
@@ -57,15 +67,11 @@ package struct KnownDecisions {
     package typealias Failure = StorageError
 
     let law: LawInForce
-    let configuration: NodeConfiguration
     /// Returns the decisions in the node's store that are in force.
     let stored: @Sendable () throws(Failure) -> [Decision]
 
-    package init(
-        law: LawInForce, configuration: NodeConfiguration, stored: @escaping @Sendable () throws(Failure) -> [Decision]
-    ) {
+    package init(law: LawInForce, stored: @escaping @Sendable () throws(Failure) -> [Decision]) {
         self.law = law
-        self.configuration = configuration
         self.stored = stored
     }
 
@@ -78,7 +84,7 @@ package struct KnownDecisions {
         handlers[.showEdition] = { call throws(NodeError) in
             let day = try call.day("at") ?? SystemClock.today
             let decisions = try NodeError.translated(stored())
-            return .value(law.editionFiles(on: day, decisions: decisions, configuration))
+            return .value(law.editionFiles(on: day, decisions: decisions))
         }
     }
 }

@@ -15,7 +15,6 @@ package struct LoadOperations {
     let decisions: DecisionOperations
 
     private var senders: SenderRegister { decisions.law.current.senders }
-    private var canClose: Bool { decisions.store.levelInForce.current >= .sixth }
 
     /// A count reads the facts of all cards, which can take minutes.
     private static let thread = BlockingThread("esep.loads", qos: .default)
@@ -31,7 +30,7 @@ package struct LoadOperations {
             These legacy registers still accept backdated cards: \(unconfirmed.abridged). Finish each load with \
             `esep sender close`.
             """
-        return (open.isEmpty ? [] : [loading.text]) + (unconfirmed.isEmpty || !canClose ? [] : [unclosed.text])
+        return (open.isEmpty ? [] : [loading.text]) + (unconfirmed.isEmpty ? [] : [unclosed.text])
     }
 
     var approvalWarning: String? {
@@ -39,7 +38,7 @@ package struct LoadOperations {
             No second supervisor has approved this change of past statistics. To require approval: \
             `esep cluster config --load-approval required`.
             """
-        return senders.requiresLoadApproval || !canClose ? nil : warning.text
+        return senders.requiresLoadApproval ? nil : warning.text
     }
 
     /// Returns the decisions that open a load, or correct its cutover day.
@@ -51,7 +50,7 @@ package struct LoadOperations {
                 .refused, "The load of \(code) is closed. Nothing was changed.",
                 remedy: "Register a new sender for further cards.", field: "before")
         }
-        let isNew = canClose && sender?.earlierUntil == nil
+        let isNew = sender?.earlierUntil == nil
         return (isNew ? [.loadOpened(sender: code)] : []) + [.earlierRegister(sender: code, until: until)]
     }
 
@@ -87,7 +86,6 @@ package struct LoadOperations {
     func reconcile(_ call: ServiceCall) async throws(NodeError) -> (ClosedLoad, LoadCounts) {
         let (request, code): (SenderCloseRequest, String) = (try call.request(), call.name("code"))
         try decisions.check(try ActRequest(request.act))
-        try decisions.requireKnownToGroup(.sixth)
         _ = try await decisions.acts.confirmedReadIndex(.cards)
         guard let sender = senders.sender(code), let until = sender.earlierUntil else {
             throw NodeError(

@@ -3,7 +3,7 @@ import Contract
 import Law
 package import NodeBase
 import Records
-package import Replication
+import Replication
 import Storage
 package import StoreBase
 import TerritoryShard
@@ -18,18 +18,15 @@ package struct OfficerOperations {
     let secrets: OfficerSecrets
     let desk: SignIns
     let tokens: TokenOperations
-    let lines: OpenConnections
 
     package init(
-        law: LawInForce, decisions: DecisionOperations, secrets: OfficerSecrets, desk: SignIns, tokens: TokenOperations,
-        lines: OpenConnections
+        law: LawInForce, decisions: DecisionOperations, secrets: OfficerSecrets, desk: SignIns, tokens: TokenOperations
     ) {
         self.law = law
         self.decisions = decisions
         self.secrets = secrets
         self.desk = desk
         self.tokens = tokens
-        self.lines = lines
     }
 
     private func rules() throws(NodeError) -> OfficerRules {
@@ -49,7 +46,6 @@ package struct OfficerOperations {
                 remedy: "At the centre, run `esep officer disable`.")
         }
         handlers[.resetOwnPassword] = { call throws(NodeError) in
-            // Programs of earlier releases send no body.
             guard !call.body.isEmpty else { throw NodeError.lacksPresentPassword }
             return .value(try await resetOwnPassword(try call.request(), call.caller))
         }
@@ -87,7 +83,6 @@ package struct OfficerOperations {
         let officer = try rules.changed(request, certificateKey: key) { code throws(NodeError) in
             try tokens.knownSpelling(of: code)
         }
-        try requireNode(of: officer)
         let others = [try person(in: request), try certificateEnd(in: request)]
         return PlannedOfficer(
             verb: try ServiceCall.verb(request.verb), officer: officer, others: others.compactMap(\.self))
@@ -210,18 +205,13 @@ package struct OfficerOperations {
         guard let text = request.iin else { return nil }
         let iin = try SubjectQuery.number(text, isOfEntity: false, field: "iin")
         let mark = try searchKey().token("officer", iin).hex
-        let matter = Decision.Matter.officerPerson(login: request.login, mark: mark)
-        try decisions.requireKnownToGroup(matter.level)
-        return matter
+        return .officerPerson(login: request.login, mark: mark)
     }
 
-    /// Returns the decision that says until when the certificate in the request is valid. Nil if there is none, or if
-    /// the centre does not know such decisions yet.
+    /// Returns the decision that says until when the certificate in the request is valid. Nil if there is none.
     private func certificateEnd(in request: OfficerChangeRequest) throws(NodeError) -> Decision.Matter? {
         guard let file = try certificate(in: request) else { return nil }
-        let matter = Decision.Matter.officerCertificate(
-            login: request.login, until: Day(milliseconds: file.notAfter * 1_000))
-        return matter.level <= decisions.store.levelInForce.current ? matter : nil
+        return .officerCertificate(login: request.login, until: Day(milliseconds: file.notAfter * 1_000))
     }
 
     private func certificate(in request: OfficerChangeRequest) throws(NodeError) -> X509File? {
@@ -234,21 +224,6 @@ package struct OfficerOperations {
                 remedy: "Give one X.509 certificate in PEM with a key of \(SenderKey.supported).",
                 field: "certificate")
         }
-    }
-
-    /// Throws if the officer's territory has a node that cannot sign officers in. The release of a node without a line
-    /// is not known.
-    private func requireNode(of officer: Officer) throws(NodeError) {
-        let old = lines.all.first { _, connection in
-            connection.peer?.place == officer.territory && connection.greeting.level < .third
-        }
-        guard let greeting = old?.connection.greeting, !officer.isDisabled else { return }
-        throw NodeError(
-            .refused,
-            "The node of \(officer.territory) works at level \(greeting.level.number), which knows no officers. "
-                + "Nothing was changed.",
-            remedy: "First \(greeting.remedy(for: .third, release: Release.software)), then repeat the command.",
-            field: "territory")
     }
 
     /// Gives the officer who asks a new password. The secret for one-time codes, the certificate and tokens stay:

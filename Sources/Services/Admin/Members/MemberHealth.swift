@@ -14,7 +14,7 @@ package struct MemberHealth: PlainAnswer {
     /// Names of the CA; empty unless the member signs its own certificate for names that the operator gave.
     package var authorityNames: [String]
 
-    /// Request of the leader. A member of an earlier release responds with an error, and is not compared.
+    /// Request of the leader.
     package static let question = Array("member-health\n".utf8)
 
     /// Describes this process.

@@ -83,15 +83,11 @@ extension MemberOperations {
     }
 
     /// Returns the nodes that could not get a certificate of a new authority: members without a line, nodes that have
-    /// joined the centre but were never added, and nodes of territories with an older program or without a key in the
-    /// log.
+    /// joined the centre but were never added, and nodes of territories without a key in the log.
     private func stranded(_ seats: [CentreSeat], _ known: MembershipPlan.Knowledge) -> [String] {
         let joined = known.names.keys.filter { !known.membership.isMember($0) && !known.membership.isRetired($0) }
         let away = (known.membership.members.filter { !known.live.contains($0) } + joined.sorted()).map(known.name)
-        let older = node.lines.all.compactMap { _, connection in
-            connection.greeting.programLevel < .fourth ? connection.peer?.name : nil
-        }
-        return away + seats.filter { $0.key == nil || older.contains($0.name) }.map(\.name)
+        return away + seats.filter { $0.key == nil }.map(\.name)
     }
 
     /// Puts the next authority in force. A quorum has its key before the decision names it.

@@ -48,6 +48,7 @@ package struct MemberOperations {
     }
 
     var replica: ReplicaID { peers.own.replica }
+    private var upgrade: UpgradeProgress { UpgradeProgress(node: node, peers: peers) }
 
     package func add(to handlers: inout Handlers) {
         handlers[.listMembers] = { _ throws(NodeError) in .list(try list()) }
@@ -78,12 +79,18 @@ package struct MemberOperations {
             members: shown.map {
                 .init(
                     name: $0.name, role: $0.role, state: $0.state, applied: $0.applied,
-                    highestLevel: published.supportedLevels[ReplicaID($0.number)].map { UInt64($0.number) },
-                    trouble: $0.trouble)
-            }, territories: try overview.list(), level: UInt64(store.levelInForce.current.number),
+                    highestLevel: majorVersion(of: ReplicaID($0.number)), upgrade: $0.upgrade, trouble: $0.trouble)
+            }, territories: try overview.list(), level: UInt64(store.groupLevel.number),
             derivedPercent: try NodeError.translated(store.derivedPercent()))
         status.lineFaults = peers.lineFaults
+        status.derivationPasses = try DerivationPassAnswer.all(in: store)
+        status.awaitedVoters = upgrade.awaited.map(\.name)
+        status.isDraining = published.isDraining
         return .centre(status)
+    }
+
+    private func majorVersion(of member: ReplicaID) -> UInt64? {
+        (member == replica ? .newest : peers.level(of: member)).map { UInt64($0.number) }
     }
 
     private func list() throws(NodeError) -> [GroupMemberAnswer] {
@@ -91,6 +98,7 @@ package struct MemberOperations {
         let membership = published.membership ?? .empty
         let stored = try NodeError.translated(store.members())
         let all = Set(membership.members + stored.map(\.replica) + [replica]).sorted()
+        let upgrade = upgrade
         return all.map { one in
             let follower = published.followers.first { $0.id == one }
             return GroupMemberAnswer(
@@ -98,9 +106,16 @@ package struct MemberOperations {
                 role: role(one, in: membership), state: state(one, published.standing),
                 applied: one == replica ? published.applied.number : peers.lastState(of: one)?.applied.number ?? 0,
                 behind: follower.map { published.last.number - min(published.last.number, $0.match.number) },
-                trouble: peers.trouble(with: one) ?? copies.trouble(with: one) ?? difference(one)
-                    ?? muteness(one, stored))
+                upgrade: upgrade.member(one)?.stage, trouble: trouble(with: one, stored, upgrade))
         }
+    }
+
+    /// Returns the fault of a member and the remedy. A cause comes before its effects.
+    private func trouble(
+        with one: ReplicaID, _ stored: [CentreStore.StoredMember], _ upgrade: UpgradeProgress
+    ) -> String? {
+        if let fault = peers.trouble(with: one) ?? copies.trouble(with: one) ?? muteness(one, stored) { return fault }
+        return upgrade.nextStep(of: one) ?? difference(one)
     }
 
     /// True if a member runs, but takes no part in Raft. The leader sees that. Other nodes rely on the member's report.
@@ -166,7 +181,8 @@ package struct MemberOperations {
         if change.verb == .goOn { return try await goOn(change, known, caller) }
         if change.verb == .rekey { return try await replaceAuthority(change, known, caller) }
         let running = known.names.keys.filter { peers.lastState(of: $0) != nil }
-        let plan = try MembershipPlan(change, known, running: Set(running))
+        var plan = try MembershipPlan(change, known, running: Set(running))
+        if plan.warning.isEmpty { plan.warning = upgrade.warning(aboutVoters: plan.after.voters) ?? "" }
         var outcome = MemberChangeAnswer(before: plan.before, after: plan.after, isDone: false, warning: plan.warning)
         if change.isDryRun { return outcome }
         guard !plan.steps.isEmpty else {
@@ -184,7 +200,6 @@ package struct MemberOperations {
         switch await node.change({ .change($0, plan.steps) }).value() {
         case .done: break
         case .refused(let refusal): throw NodeError(refusal: refusal) { known.name($0) }
-        case .outdated(let node, let needed): throw .outdated(known.name(node), needed: needed)
         case .indefinite: throw .movedOn
         }
         try await waitForJointPhase()
@@ -295,7 +310,6 @@ package struct MemberOperations {
         switch await node.change({ .transfer($0, to: successor) }).value() {
         case .done: break
         case .refused(let refusal): throw NodeError(refusal: refusal) { known.name($0) }
-        case .outdated(let node, let needed): throw .outdated(known.name(node), needed: needed)
         case .indefinite:
             throw NodeError(
                 .timedOut, "No other node became leader in time. This node still leads.",
@@ -317,7 +331,7 @@ package struct MemberOperations {
         _ = try await acts.confirmedReadIndex()
         let known = try knowledge()
         var check = ClusterCheckAnswer(known, leader: replica)
-        check.level = UInt64(store.levelInForce.current.number)
+        check.level = UInt64(store.groupLevel.number)
         let arrivals = Arrivals(try overview.lines(now: SystemClock.wallMilliseconds))
         check.arrivals = arrivals.heading
         check.refusedLogs = arrivals.refusals
@@ -326,8 +340,9 @@ package struct MemberOperations {
         let members = await MemberHealth.collect(from: Array(known.live), own: own, peers)
         check.warnings = members.filter { $0.outage != own.outage }.compactMap(\.failure)
         check.warnings += MemberHealth.warnings(about: members) + arrivals.concerns
-        check.warnings += warnings() + decisions.loads.warnings
+        check.warnings += warnings() + decisions.loads.warnings + decisions.law.renewalWarnings
         check.lenientSettings = Setting.lenient(isOn: decisions.law.current.isOn)
+        check.warnings += try overview.releaseWarnings()
         let awaited = try overview.seats().filter(\.isAwaited).map(\.name).joined(separator: ", ")
         if !awaited.isEmpty {
             check.warnings.append(
@@ -350,10 +365,7 @@ package struct MemberOperations {
                 them. Often a sender's program repeats a value: see `esep record show \(number)`.
                 """)
         }
-        let levels = node.published.supportedLevels
-        for (place, member) in known.membership.members.enumerated() {
-            check.verdicts[place].highestLevel = levels[member].map { UInt64($0.number) }
-        }
+        describeUpgrade(in: &check, of: known.membership.members)
         if let wanted {
             let name = known.name(try known.replica(wanted))
             check.verdicts = check.verdicts.filter { $0.node == name }
@@ -364,17 +376,24 @@ package struct MemberOperations {
         }
         return check
     }
+
+    /// - Parameter members: the members in the order of the verdicts.
+    private func describeUpgrade(in check: inout ClusterCheckAnswer, of members: [ReplicaID]) {
+        let upgrade = upgrade
+        for (place, id) in members.enumerated() {
+            check.verdicts[place].highestLevel = majorVersion(of: id)
+            check.verdicts[place].upgrade = upgrade.member(id)?.stage
+            if check.verdicts[place].isSafe, let obstacle = upgrade.obstacleToRestart(of: id) {
+                (check.verdicts[place].isSafe, check.verdicts[place].why) = (false, obstacle)
+            }
+        }
+        // A member of another major version is refused. A member that is behind reports that as its outage.
+        let refused = peers.lineFaults.filter { $0.cause == LineFaultAnswer.Cause.rejected.rawValue }
+        check.warnings += refused.map { "\($0.node.isEmpty ? $0.address : $0.node): \($0.reason)." }
+    }
 }
 
 extension NodeError {
-    static func outdated(_ node: String, needed: Level) -> NodeError {
-        NodeError(
-            .refused, "\(node) does not support level \(needed.number), at which the group works.",
-            remedy: "Install \(Release.software) or a later release there and start the node without "
-                + "`--highest-level`, then try again.",
-            field: "nodes")
-    }
-
     static let movedOn = NodeError(
         .noLeader, "The centre got a new leader during the request, which may or may not have been carried out.",
         remedy: "`esep centre member list` shows the present state.", isDefinite: false)

@@ -37,8 +37,7 @@ package final class CredentialDelivery: Sendable {
         guard !officers.isEmpty else { return }
         var isComplete = true
         for (session, connection) in lines {
-            // An earlier program closes the connection after such a message.
-            guard connection.greeting.level >= .third, let territory = connection.peer?.place else { continue }
+            guard let territory = connection.peer?.place else { continue }
             let copy = try KeyringCopy(credentialsOf: officers, in: territory, secret: secret)
             if copy.secrets.contains(where: \.bytes.isEmpty) { isComplete = false }
             let names = Dictionary(copy.secrets.map { ($0.name, !$0.bytes.isEmpty) }) { first, _ in first }

@@ -13,10 +13,9 @@ package enum LeaderCommit {
 
     package static func answer(at node: CentreNode) -> [UInt8] { Array(String(node.published.committed.number).utf8) }
 
-    /// Returns when the node has applied these entries, or after `patience`. Earlier releases do not know the question.
+    /// Returns when the node has applied these entries, or after `patience`.
     static func awaitApplied(at node: CentreNode, _ peers: Peers) async {
-        guard let standing = node.published.standing, standing.role != .leader, let leader = standing.leader,
-            let level = peers.programLevel(of: leader), level >= .fifth
+        guard let standing = node.published.standing, standing.role != .leader, let leader = standing.leader
         else { return }
         // A task group would wait for `ask`, which cannot be cancelled.
         let (waiting, end) = AsyncStream<Void>.makeStream()

@@ -42,7 +42,7 @@ package enum OfficerQuestion: Sendable {
     case code(UsedCode)
     /// A node tells how many wrong one-time codes it knows. The centre answers a territory in the same way.
     case wrongCodes([CodePauses.WrongCodes])
-    /// A member of the centre replicates sessions to another, from level 6.
+    /// A member of the centre replicates sessions to another.
     case sessions([SessionUpdate])
 
     /// First bytes of each question. A forwarded request begins with `{`.
@@ -87,7 +87,6 @@ package enum OfficerQuestion: Sendable {
         } else if let action = try? fields.text("action"), let officer = try? fields.text("officer"),
             let what = try? fields.text("what")
         {
-            // Nodes of earlier releases neither send nor read the basis.
             let basis = (try? fields.text("basis")) ?? ""
             self = .journal(action: action, Caller(officer: officer, basis: basis, purpose: what))
         } else if let login = try? fields.text("login"), let step = try? fields.count("step"),

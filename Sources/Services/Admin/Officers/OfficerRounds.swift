@@ -58,8 +58,7 @@ package struct OfficerRounds {
     private static let roundsOfTidying = 20
 
     /// Tells the other nodes of the centre each second of wrong one-time codes, until the task is cancelled. A node
-    /// that has just connected or started learns of them in this way, too. Nodes of earlier releases do not know the
-    /// message.
+    /// that has just connected or started learns of them in this way, too.
     package func spreadWrongCodes() async {
         while !Task.isCancelled {
             if let codes = signIns.wrongCodes?.bytes {

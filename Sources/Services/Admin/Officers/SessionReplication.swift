@@ -29,7 +29,7 @@ extension OfficerRounds {
     }
 
     private var sessionPeers: [ReplicaID] {
-        law.current.level >= .sixth ? peers.connected().filter { node.published.isMember($0) } : []
+        peers.connected().filter { node.published.isMember($0) }
     }
 
     /// Sends all sessions, then their changes. Returns at the first failure.

@@ -4,7 +4,7 @@ package import Logging
 package import NodeBase
 package import Replication
 import Roles
-package import Storage
+import Storage
 package import StoreBase
 import Synchronization
 import TerritoryShard
@@ -50,7 +50,7 @@ extension SignIns {
 
     /// Desk of a territory's node.
     package convenience init(
-        territory node: TerritoryNode, drafters: DrafterPool, level: LevelInForce, _ logger: Logger
+        territory node: TerritoryNode, drafters: DrafterPool, _ logger: Logger
     ) throws(NodeError) {
         let keyring = node.keyring
         let suspended = try NodeError.translated(OfficerSuspension.logins(in: keyring))
@@ -61,10 +61,7 @@ extension SignIns {
                 secret: { name throws(StorageError) in try keyring.secret(name) }, passKey: nil,
                 journal: TerritoryAuditLog(node: node, drafters: drafters),
                 askCentre: { question throws(NodeError) in
-                    // Nodes of earlier releases do not know the message. Below level 4, a centre can also count a
-                    // question before its welcome as use of the node's next pass.
-                    if case .wrongCodes = question, level.current < .fourth { throw NodeError.noLine }
-                    return try await node.askCentre(question.bytes, patience: .seconds(10))
+                    try await node.askCentre(question.bytes, patience: .seconds(10))
                 },
                 claimCode: nil, logger: logger, moment: { clock.moment }))
         state.withLock { $0.suspended = suspended }

@@ -53,8 +53,6 @@ package final class KnownReports: Sendable {
     /// Question of a node of the centre to the leader. A forwarded request begins with `{`.
     package static let question = Array("reports\n".utf8)
     private static let fileLimit = 4 << 20
-    /// Time after which the release of a connected node with an older program is noted again.
-    private static let repeatMilliseconds: Int64 = 3_600_000
 
     private let state: Mutex<State>
     private let directory: NodeDirectory
@@ -124,27 +122,14 @@ package final class KnownReports: Sendable {
         }
     }
 
-    /// Notes what a message of a territory's node says about the condition of the node. Returns true if the message is
-    /// a report, so that nobody else needs it.
+    /// Notes the report of a territory's node. Returns false if the message is no report.
     package func take(_ message: Message, of peer: CentrePeer, _ greeting: Greeting) -> Bool {
+        guard case .nodeReport(let report) = message else { return false }
         let now = SystemClock.wallMilliseconds
-        switch message {
-        case .nodeReport(let report):
-            note(
-                NodeReportAnswer(report, release: greeting.software, level: greeting.level, now: now), of: peer,
-                refused: report.refused.map(\.line))
-            return true
-        // An older program sends no report. Its keep-alive proves that the centre has welcomed the node.
-        case .uplink(.keepAlive(_, _, _)) where greeting.programLevel < .fourth:
-            let last = report(of: peer.name, in: peer.territory)
-            let isKnown = last?.release == greeting.software && last?.highestLevel == UInt64(greeting.level.number)
-            let noted = NodeReportAnswer.milliseconds(last?.at) ?? 0
-            if !isKnown || noted + Self.repeatMilliseconds < Int64(clamping: now) {
-                note(NodeReportAnswer(nil, release: greeting.software, level: greeting.level, now: now), of: peer)
-            }
-            return false
-        default: return false
-        }
+        note(
+            NodeReportAnswer(report, release: greeting.software, level: greeting.level, now: now), of: peer,
+            refused: report.refused.map(\.line))
+        return true
     }
 
     /// Notes the report in a bundle under the time of its export, unless a later report is known.
@@ -169,7 +154,7 @@ package final class KnownReports: Sendable {
         return last - min(last, seat.frontier)
     }
 
-    private func note(_ report: NodeReportAnswer, of peer: CentrePeer, refused: [String] = []) {
+    private func note(_ report: NodeReportAnswer, of peer: CentrePeer, refused: [String]) {
         state.withLock { state in
             var report = report
             // A node forgets its errors when it restarts.

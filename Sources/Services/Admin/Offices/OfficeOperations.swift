@@ -105,11 +105,6 @@ package struct OfficeOperations {
                 remedy: "`esep territory list` shows the nodes. If two have one name, give the number of the seat.",
                 field: "node")
         }
-        guard store.levelInForce.current >= .fifth else {
-            throw NodeError(
-                .refused, "One node alone can be closed from level 5 on. Nothing was changed.",
-                remedy: "`esep cluster status` shows what the next level waits for.", field: "node")
-        }
         return named
     }
 
@@ -256,7 +251,7 @@ package struct OfficeOperations {
     }
 
     /// Decides which body registers the late documents of each closed body, so that all territories know the successor.
-    /// This includes bodies that an earlier release closed.
+    /// A stored closing can lack this decision.
     private func decideSuccessors() async throws {
         let officer = Caller(officer: name)
         for body in try store.bodies() where !body.successor.isEmpty {
@@ -272,7 +267,7 @@ package struct OfficeOperations {
 
     /// Signs a copy of each closure, so that territories can return it after a restore of the centre.
     private func signClosures() async throws {
-        guard store.levelInForce.current >= .sixth, node.published.openTerm != nil else { return }
+        guard node.published.openTerm != nil else { return }
         // The law is read last, so that a closure that returns at this moment is not signed twice.
         let (bodies, seats) = (try store.bodies(), try store.seats())
         let (signed, officer) = (law.current.closures, Caller(officer: name))
@@ -289,7 +284,7 @@ package struct OfficeOperations {
         }
     }
 
-    /// Disables the officers of closed bodies. This includes bodies that an earlier release closed.
+    /// Disables the officers of closed bodies. A stored closing can lack this step.
     private func disableOfficers() async throws {
         let closed = try store.bodies().filter { $0.closedBy != nil }
         guard !closed.isEmpty else { return }

@@ -36,9 +36,7 @@ package struct ReportCopying {
                 let answer = await peers.ask(leader, KnownReports.question)
             {
                 overview.reports.learn(answer)
-                if peers.programLevel(of: leader) ?? .first >= .seventh,
-                    let refused = await peers.ask(leader, RefusedLogs.question)
-                {
+                if let refused = await peers.ask(leader, RefusedLogs.question) {
                     overview.node.refusedLogs.replace(with: refused)
                 }
             }

@@ -104,6 +104,15 @@ package struct TerritoryOverview {
 
     package func seats() throws(NodeError) -> [CentreSeat] { try NodeError.translated(store.seats()).watched }
 
+    /// Returns a warning for each node of another major version, with what it lacks until its upgrade.
+    func releaseWarnings() throws(NodeError) -> [String] {
+        let warnings = try seats().filter(\.isInUse).map { seat throws(NodeError) in
+            let report = reports.report(of: seat.name, in: seat.territory)
+            return try NodeError.translated(node.releaseWarning(of: seat, report: report))
+        }
+        return warnings.compactMap(\.self)
+    }
+
     /// Returns the names of a territory's nodes that no other node has replaced, the oldest first.
     package func nodes(of territory: String) throws(NodeError) -> (all: [String], connected: [String]) {
         let all = try NodeError.translated(store.seats())

@@ -250,10 +250,7 @@ package struct HeadOperations {
 extension NodeError {
     fileprivate static let noTree = NodeError(
         .notFound, "The centre has no proof for this entry.",
-        remedy: """
-            The entry may not have arrived yet: see `esep cluster status`. Proofs also need all members of the centre \
-            at level 3.
-            """, field: "entry")
+        remedy: "The entry may not have arrived yet: see `esep cluster status`.", field: "entry")
 }
 
 extension ServiceCall {

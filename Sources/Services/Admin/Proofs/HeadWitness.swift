@@ -3,7 +3,7 @@ package import NodeBase
 import Records
 package import Replication
 import Roles
-package import Storage
+import Storage
 import StoreBase
 import TerritoryShard
 import Transport
@@ -21,18 +21,16 @@ package struct HeadWitness: Sendable {
     let journal: TerritoryAuditLog
     let files: OpenedFiles
     let own: OwnCertificate
-    let level: LevelInForce
     let logger: Logger
 
     package init(
-        node: TerritoryNode, journal: TerritoryAuditLog, files: OpenedFiles, own: OwnCertificate, level: LevelInForce,
+        node: TerritoryNode, journal: TerritoryAuditLog, files: OpenedFiles, own: OwnCertificate,
         logger: Logger
     ) {
         self.node = node
         self.journal = journal
         self.files = files
         self.own = own
-        self.level = level
         self.logger = logger
     }
 
@@ -53,7 +51,7 @@ package struct HeadWitness: Sendable {
                 try await Task.sleep(for: Self.pause)
                 let standing = await node.standing
                 // A restored or fenced node has another log than the centre, and cannot judge.
-                guard level.current >= .third, node.lines.count > 0, standing.trust == .confirmed,
+                guard node.lines.count > 0, standing.trust == .confirmed,
                     standing.unavailability == nil, Self.refusal(files.directory) == nil
                 else { continue }
                 if try await look(expecting: confirmed) {

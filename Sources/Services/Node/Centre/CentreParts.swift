@@ -38,7 +38,7 @@ package struct CentreParts {
         let store = try CentreStore(
             path: files.directory.store, owner: files.owner, centre: AuthorName.centre.place, catalogue: catalogue,
             authorities: authorities, verified: files.verifiedDecisions,
-            blind: files.blind, opening: opener, index: index, highest: files.highest)
+            blind: files.blind, opening: opener, index: index)
         let log = try RaftStore(
             path: files.directory.raftLog, owner: files.owner,
             founding: replica == CentreService.firstReplica ? .founding(voters: [replica]) : .joining,
@@ -49,9 +49,8 @@ package struct CentreParts {
             Drafter(
                 law: law,
                 sealer: BlockSealer(
-                    author: .centre, tree: tree, salt: salt, leaves: leaves, dictionaries: dictionaries,
-                    level: store.levelInForce),
-                blind: blind, territory: nil, level: store.levelInForce)
+                    author: .centre, tree: tree, salt: salt, leaves: leaves, dictionaries: dictionaries),
+                blind: blind, territory: nil)
         }
         self.store = store
         self.leaves = leaves
@@ -69,6 +68,7 @@ package struct CentreParts {
                 log, replica: replica, limits: ReplicaLimits(), opening: opening,
                 logStep: files.configuration.logStepBytes ?? CentreTurnLimits.logBytes)
             start.doesOwnWork = files.doesOwnWork
+            start.waitsForAbsentVoters = files.waitsForAbsentVoters
             start.pace = .unknown
             return (start, try store.preparer())
         }

@@ -19,7 +19,7 @@ extension CentreService {
         var handlers = localHandlers
         handlers[.searchRecords] = { _ throws(NodeError) in throw .territorySearchOnly }
         handlers[.listUnsent] = { _ throws(NodeError) in throw .territoryListOnly }
-        KnownDecisions(law: law, configuration: files.configuration) { [store] () throws(StorageError) in
+        KnownDecisions(law: law) { [store] () throws(StorageError) in
             try store.decisions().map(\.decision)
         }.add(to: &handlers)
         backups.add(to: &handlers)
@@ -36,7 +36,7 @@ extension CentreService {
         decisions.add(to: &handlers)
         bodies.add(to: &handlers)
         members.add(to: &handlers)
-        LevelOperations(node: node, acts: acts, peers: peers, level: level).add(to: &handlers)
+        DrainOperations(node: node, acts: acts, peers: peers).add(to: &handlers)
         tokens.add(to: &handlers)
         officerOperations.add(to: &handlers)
         approvals.add(to: &handlers)
@@ -65,8 +65,6 @@ extension CentreService {
     }
 
     func requireCurrentOfficers() throws(NodeError) { try acts.requireCurrentOfficers() }
-
-    var featureLevel: UInt32 { levelInForce.current.number }
 
     /// Signs a certificate for the network API of another node.
     private func issueCertificate(_ call: ServiceCall) async throws(NodeError) -> Answer {
@@ -209,7 +207,10 @@ extension CentreService {
 
     func asksLeader() async -> Bool { await lead.asksLeader() }
 
-    func forward(_ request: [UInt8]) async throws(NodeError) -> [UInt8] { try await lead.forward(request) }
+    func forward(_ request: [UInt8]) async throws(NodeError) -> [UInt8] {
+        if let error = status.upgrade.leaderless { throw error }
+        return try await lead.forward(request)
+    }
 }
 
 extension CentreService: AuditLogWriting {

@@ -116,7 +116,6 @@ final class CentreService: SignalledNode {
         }
         law = store.lawInForce
         checkpoints = try Checkpoints(store: store, authority)
-        store.levelInForce.note(decided: configuration.decided)
         let wiring = Wiring()
         node = try parts.node(files, salt: salt, replica, wiring, logger, stopping)
         let node = node
@@ -250,7 +249,7 @@ extension CentreService {
     private func makeMember() -> CentreMember {
         let messages = GroupMessages(
             files: files, own: own, store: store, node: node, peers: peers, keys: keys, addresses: addresses,
-            sender: copies.sender, receiver: copies.receiver, states: states, outside: outside, level: level,
+            sender: copies.sender, receiver: copies.receiver, states: states, outside: outside,
             repair: repair, rivals: rivals, restart: restart, stopping: stopping, logger: logger)
         let adoption = AuthorityAdoption(
             law: law, own: own, node: node, peers: peers, keys: keys, restart: restart, logger: logger)
@@ -269,7 +268,7 @@ extension CentreService {
 
     private var sessions: Sessions {
         Sessions(
-            law: law, levelInForce: levelInForce, node: node, peers: peers, addresses: addresses, renewal: renewal,
+            law: law, node: node, peers: peers, addresses: addresses, renewal: renewal,
             rivals: rivals, rollbacks: rollbacks, joining: joining, logger: logger,
             noteRenewal: { self.renewed.noteRenewal(of: $0) }, lineCap: { self.bodies.lineCap(of: $0) },
             takeReport: { self.nodeReports.take($0, of: $1, $2) })
@@ -286,18 +285,10 @@ extension CentreService {
             certify: { self.seats.certify($0, name: $1, key: $2) })
     }
 
-    var levelInForce: LevelInForce { store.levelInForce }
-
-    var level: GroupLevel {
-        GroupLevel(
-            levelInForce: levelInForce, node: node, peers: peers, sender: copies.sender, stopping: stopping,
-            directory: files.directory)
-    }
-
     var repair: StoreRepair {
         StoreRepair(
             directory: files.directory, store: store, node: node, peers: peers, sender: copies.sender,
-            receiver: copies.receiver, states: states, level: level, restart: restart, logger: logger)
+            receiver: copies.receiver, states: states, restart: restart, logger: logger)
     }
 
     private var rollbacks: RollbackWatch { RollbackWatch(checkpoints: checkpoints, node: node, logger: logger) }
@@ -363,7 +354,7 @@ extension CentreService {
 
     var officerOperations: OfficerOperations {
         OfficerOperations(
-            law: law, decisions: decisions, secrets: secrets, desk: signIns, tokens: tokens, lines: node.lines)
+            law: law, decisions: decisions, secrets: secrets, desk: signIns, tokens: tokens)
     }
 
     var approvals: ApprovalOperations {
@@ -498,7 +489,7 @@ final class Wiring: Sendable {
         CentreCallbacks(
             send: { self.service?.peers.send($0) },
             refused: { self.service?.peers.refuse($0, $1) },
-            copyNeeded: { self.service?.level.copyNeeded(by: $0) },
+            copyNeeded: { self.service?.copies.sender.needed(by: $0) },
             install: { self.service?.restart.leave(for: $0) },
             plant: { author throws(StorageError) in try keys.plant(author) },
             reseat: { self.service?.seats.reseat($0, $1, $2) },

@@ -27,6 +27,7 @@ struct CentreStatus {
     let started: ContinuousClock.Instant
 
     private var replica: ReplicaID { peers.own.replica }
+    var upgrade: UpgradeProgress { UpgradeProgress(node: node, peers: peers) }
 
     var condition: NodeCondition {
         NodeCondition(outage: .worst(of: ownOutages + [leaderOutage]), isAlive: !node.watch.isDead)
@@ -44,6 +45,7 @@ struct CentreStatus {
             node.watch.outage, stored.value, published.isWaitingForSpace ? Unavailability.diskFull.outage : nil,
             published.clockFault.map { Outage(.wrongClock, "This node does not lead: \($0).") },
             files.awaitsKeys ? notMember : nil, store.index.lack.map { Outage(.indexing, $0) },
+            upgrade.ownOutage,
         ]
     }
 
@@ -57,7 +59,8 @@ struct CentreStatus {
     /// Reason why this node can neither serve a national request nor forward it to the leader.
     private var leaderOutage: Outage? {
         guard let leader = node.published.standing?.leader else {
-            return Outage(.noLeader, "The centre has no leader.")
+            let reason = upgrade.leaderless.map { "\($0.sentence) \($0.remedy)" }
+            return Outage(.noLeader, reason ?? "The centre has no leader.")
         }
         if leader == replica {
             return lead.isOpen ? nil : Outage(.starting, "The node leads, but has not applied all earlier entries yet.")
@@ -83,7 +86,7 @@ struct CentreStatus {
         let rollback = try NodeError.translated(store.rollback()).map { _ in Self.rolledBack }
         return [
             rollback, disabledOfficers, fit.olderKeys, lead.isOpen ? fit.olderData : nil,
-            files.doesOwnWork ? nil : Self.heldWork,
+            files.doesOwnWork ? nil : Self.heldWork, node.published.isDraining ? Self.draining.text : nil,
         ]
         .compactMap(\.self) + (try NodeError.translated(store.editionGaps(on: SystemClock.today)))
             + (try applierWarnings())
@@ -118,6 +121,11 @@ struct CentreStatus {
         return [sentence.text]
     }
 
+    private static let draining: Sentence = """
+        The centre is drained for an upgrade: batches wait, and audited requests are refused. The drain ends two \
+        minutes after the last `esep centre drain`.
+        """
+
     private static let heldWork =
         "This node runs with `--hold-work`, so registers and findings can be out of date. "
         + "Remove the option after the next upgrade."
@@ -142,7 +150,7 @@ struct CentreStatus {
     func quickStatus(of identity: NodeIdentity) async throws(NodeError) -> NodeStatusAnswer {
         var traffic = node.lines.traffic
         traffic.add(peers.traffic)
-        var status = NodeStatusAnswer(identity, files, own, store.levelInForce, traffic: traffic, since: started)
+        var status = NodeStatusAnswer(identity, files, own, traffic: traffic, since: started)
         status.health = health
         status.refusedMessages = peers.refused
         status.lineFaults = peers.lineFaults
@@ -150,8 +158,9 @@ struct CentreStatus {
         if let difference = repair.difference(of: replica) { status.warnings.append(difference) }
         status.warnings += signIns.warnings + (try ownWarnings()) + (try unrestoredDecisions())
         status.add(atCentre: try NodeError.translated(store.unread.list()))
-        status.level = UInt64(store.levelInForce.current.number)
+        (status.level, status.upgrade) = (UInt64(store.groupLevel.number), upgrade.ownStage)
         status.derivedPercent = try NodeError.translating { () throws(StorageError) in try store.derivedPercent() }
+        status.derivationPasses = try DerivationPassAnswer.all(in: store)
         stored.refresh(store)
         status.report(condition.outage)
         return status

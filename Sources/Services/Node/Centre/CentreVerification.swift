@@ -172,11 +172,17 @@ struct CentreVerification {
         ]
     }
 
+    private static let notMigrated = """
+        An earlier release wrote this store. The next start migrates it and derives the registers again. Verify the \
+        registers afterwards
+        """
+
     private func check(
         _ name: String, _ verification: CentreCheck.Verification, of what: String
     ) -> VerifyReport.Check {
-        guard verification.obstacle == nil else {
-            return VerifyReport.Check(name: name, verdict: .notCompared, finding: VerifyReport.Check.deriving)
+        if let obstacle = verification.obstacle {
+            let finding = obstacle == .notMigrated ? Self.notMigrated : VerifyReport.Check.deriving
+            return VerifyReport.Check(name: name, verdict: .notCompared, finding: finding)
         }
         let differences = verification.differences
         return VerifyReport.Check(
