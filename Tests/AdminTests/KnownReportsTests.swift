@@ -13,8 +13,7 @@ import Wire
 /// Last reports of the territories' nodes, as a node of the centre keeps them.
 struct KnownReportsTests {
     private static let peer = CentrePeer(name: "kz-75-1", territory: "KZ-75")
-    private static let old = Greeting(version: 1, cluster: [], software: "esep 3.0.0", level: .third)
-    private static let new = Greeting(version: 1, cluster: [], software: "esep 4.0.0", level: .fourth)
+    private static let greeting = Greeting(version: 1, cluster: [], software: "esep 7.0.0", level: .oldestTerritory)
     private static let keepAlive = Message.uplink(.keepAlive(wallMilliseconds: 1, backlog: 0))
 
     private let folder: TemporaryFolder
@@ -27,27 +26,22 @@ struct KnownReportsTests {
 
     private var known: NodeReportAnswer? { reports.report(of: "kz-75-1", in: "KZ-75") }
 
-    @Test func anOldProgramIsKnownByItsGreeting() throws {
-        #expect(!reports.take(Self.keepAlive, of: Self.peer, Self.old))
-        let report = try #require(known)
-        #expect(report.release == "esep 3.0.0" && report.highestLevel == 3 && report.diskFreeBytes == nil)
-        #expect(reports.report(of: "kz-75-2", in: "KZ-75") == nil, "another node of the territory did not report")
-    }
-
-    @Test func aNewProgramIsKnownByItsReportAlone() throws {
-        #expect(!reports.take(Self.keepAlive, of: Self.peer, Self.new))
+    @Test func aNodeIsKnownByItsReportAlone() throws {
+        #expect(!reports.take(Self.keepAlive, of: Self.peer, Self.greeting))
         #expect(known == nil)
         let report = NodeReport(
             freeBytes: 7, certificateEnd: 1_800_000_000, backup: .init(milliseconds: 1_790_000_000_000),
             error: .init(milliseconds: 1_790_000_000_000, text: "850707100017 is gone"))
-        #expect(reports.take(.nodeReport(report), of: Self.peer, Self.new))
+        #expect(reports.take(.nodeReport(report), of: Self.peer, Self.greeting))
         let first = try #require(known)
+        #expect(first.release == "esep 7.0.0" && first.highestLevel == 7)
+        #expect(reports.report(of: "kz-75-2", in: "KZ-75") == nil, "another node of the territory did not report")
         #expect(first.diskFreeBytes == 7 && first.certificateEnd == "2027-01-15T08:00:00.000Z")
         #expect(first.backup == .init(succeededAt: "2026-09-21T14:13:20.000Z", hasFailedSince: false))
         #expect(first.rehearsal == .init(succeededAt: nil, hasFailedSince: false))
         #expect(first.lastError?.text == "… is gone", "a number of a person is masked here, too")
         // The node has restarted and knows no error.
-        #expect(reports.take(.nodeReport(NodeReport(freeBytes: 8, certificateEnd: 0)), of: Self.peer, Self.new))
+        #expect(reports.take(.nodeReport(NodeReport(freeBytes: 8, certificateEnd: 0)), of: Self.peer, Self.greeting))
         #expect(known?.diskFreeBytes == 8 && known?.lastError == first.lastError)
     }
 
@@ -64,7 +58,7 @@ struct KnownReportsTests {
         let restarted = RefusedCards(directory, logger: Logger(label: "test"))
         #expect(restarted.rows == cards.rows && cards.rows.map(\.count) == [5, 7])
         let report = NodeReport(freeBytes: 7, certificateEnd: 0, refused: restarted.rows)
-        _ = reports.take(.nodeReport(report), of: Self.peer, Self.new)
+        _ = reports.take(.nodeReport(report), of: Self.peer, Self.greeting)
         let follower = KnownReports(NodeDirectory(folder.path("centre-2")))
         follower.learn(reports.bytes)
         func refused(_ text: String, of territory: String? = nil) throws -> [String] {
@@ -81,7 +75,7 @@ struct KnownReportsTests {
     @Test func theLastContactOfEachNodeReachesAFollowerAndOutlivesItsRestart() throws {
         let nodes = ["kz-75-1", "kz-75-2", "kz-75-3"].enumerated().map { age, name in
             let peer = CentrePeer(name: name, territory: "KZ-75")
-            _ = reports.take(.nodeReport(NodeReport(freeBytes: 7, certificateEnd: 0)), of: peer, Self.new)
+            _ = reports.take(.nodeReport(NodeReport(freeBytes: 7, certificateEnd: 0)), of: peer, Self.greeting)
             return TerritoryAnswer(
                 territory: "KZ-75", node: name, state: "away", frontier: 1, backlog: nil,
                 lastContactSeconds: UInt64(age))
@@ -105,7 +99,7 @@ struct KnownReportsTests {
     }
 
     @Test func aFollowerKeepsTheNewerReportAlsoAfterARestart() throws {
-        _ = reports.take(.nodeReport(NodeReport(freeBytes: 7, certificateEnd: 0)), of: Self.peer, Self.new)
+        _ = reports.take(.nodeReport(NodeReport(freeBytes: 7, certificateEnd: 0)), of: Self.peer, Self.greeting)
         let follower = NodeDirectory(folder.path("centre-2"))
         try follower.create()
         let theirs = KnownReports(follower)

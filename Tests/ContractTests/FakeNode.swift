@@ -222,8 +222,6 @@ extension FakeNode {
     /// Stores no request, but answers as if it had the number 7.
     func requireCurrentOfficers() throws(NodeError) {}
 
-    var featureLevel: UInt32 { 6 }
-
     func requireSecondOfficer(for call: ServiceCall, role: OfficerRole) async throws(NodeError) {
         throw NodeError(.needsSecondOfficer, "Request 7 waits for a second \(role.rawValue).", remedy: "esep approve 7")
     }

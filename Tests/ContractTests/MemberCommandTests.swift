@@ -67,17 +67,17 @@ import esep
     @Test func aPromotionDoesNotWaitForWhatTimeCannotMend() async throws {
         let node = try CannedNode(
             directory: folder.url.path,
-            [Self.change(isDone: false), Self.refused("centre-2 does not support level 4.")])
+            [Self.change(isDone: false), Self.refused("centre-2 was removed.")])
         defer { node.close() }
         await #expect(throws: ExitCode(1)) { try await run("promote", "centre-2") }
         #expect(node.requests.count == 2)
     }
 
     @Test func theMonitorCountsOnlyConnectedVotersThatCanFail() {
-        let check = ClusterCheckAnswer(leader: "centre-1", quorum: 2, tolerated: 1, live: 2, verdicts: [])
+        let check = ClusterCheckAnswer(leader: "centre-1", quorum: 2, tolerated: 0, live: 2, verdicts: [])
         let result = PluginResult(check)
         #expect(result.state == .warning && result.line.hasSuffix("live=2 quorum=2 tolerated=0"), "\(result)")
-        let stopped = ClusterCheckAnswer(leader: "centre-1", quorum: 2, tolerated: 1, live: 1, verdicts: [])
+        let stopped = ClusterCheckAnswer(leader: "centre-1", quorum: 2, tolerated: 0, live: 1, verdicts: [])
         #expect(PluginResult(stopped).state == .critical)
     }
 

@@ -213,7 +213,6 @@ import Testing
         #expect(try await ask(territory(of: centre), named).status == 401)
     }
 
-    /// Nodes of earlier releases send no officers.
     @Test func aForwardedRequestWithoutAnOfficerIsJudgedByTheRuleInForce() async throws {
         let count = try Question("GET", "/v1/accounts/count")
         #expect(try await ask(territory(of: FakeNode()), count).status == 200)

@@ -21,7 +21,7 @@ import Testing
         ),
         (
             StepRequest.self,
-            #"{"fields":{"outcome":"REFUSED","reasons":["SR-07"]},"kind":null,"after":"2026/00000009"}"#
+            #"{"fields":{"outcome":"REFUSED","reasons":["SR-07"]},"kind":null,"after":"2026/00000009","rests_on":null}"#
         ),
         (LetterAnswer.self, #"{"text":"T"}"#),
         (

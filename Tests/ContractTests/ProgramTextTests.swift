@@ -30,19 +30,6 @@ import esep
         #expect(DisplayText.age(7200) == "2 h")
     }
 
-    @Test func theOutlookNamesTheMembersThatHoldTheLevelBack() throws {
-        let members: [(name: String, highest: UInt64?)] = [("centre-1", 3), ("centre-2", 1), ("centre-3", nil)]
-        let text = try #require(LevelOutlook(level: 1, members: members)).text
-        #expect(text.hasPrefix("level 3 comes into force once") && text.contains("centre-2 must run a later release"))
-        #expect(text.contains("centre-3 must be connected") && !text.contains("centre-1"))
-        // The first rise needs only a member above the level in force, not the newest program everywhere.
-        #expect(
-            LevelOutlook(level: 1, members: [("a", 3), ("b", 2)])?.text
-                == "level 2 comes into force now, within seconds")
-        #expect(LevelOutlook(level: 3, members: [("a", 3), ("b", nil)]) == nil)
-        #expect(LevelOutlook(level: nil, members: members) == nil, "the centre is of the first release")
-    }
-
     @Test(arguments: [
         ["node", "init", "--role", "territory", "--data", "d"], ["person", "find", "--iin", "1", "--basis", "b"],
         ["person", "find", "--iin", "1", "--bin", "2", "--basis", "b", "--purpose", "p"],

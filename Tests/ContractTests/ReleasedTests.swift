@@ -7,11 +7,25 @@ import esep
 
 /// Compares the program with the lists of what released programs offer (`Tests/Released`).
 ///
-/// `ESEP_RELEASED=3.1.0 ops/test --filter ReleasedTests` writes the list of the present program.
+/// `ESEP_RELEASED=8.0.0 ops/test --filter ReleasedTests` writes the list of the present program.
 struct ReleasedTests {
     private static let folder = "Tests/Released"
-    private static let files = ["0.1.0", "3.0.0", "4.0.0", "5.0.0", "6.0.0", "7.0.0"].map { "\(folder)/\($0).txt" }
+    private static let files = ["7.0.0"].map { "\(folder)/\($0).txt" }
     static let newRelease = ProcessInfo.processInfo.environment["ESEP_RELEASED"]
+
+    /// Promises that the present release breaks on purpose, each with the words by which the changelog names it.
+    private static let deliberateBreaks = [
+        "Level is missing": "/v1/level", "LevelRequest is missing": "/v1/level",
+        "POST /v1/level raiseLevel is missing": "/v1/level",
+        "esep catalogue enact no longer takes [--coming]": "--coming",
+        // The folder was optional only with `--coming`.
+        "esep catalogue enact no longer takes [<1>]": "--coming",
+        "esep catalogue export no longer takes [--coming]": "--coming",
+        "esep cluster config no longer takes [--level=]": "--level",
+        "esep node downgrade is missing": "node downgrade",
+        "esep node init no longer takes [--highest-level=]": "--highest-level",
+        "esep node start no longer takes [--highest-level=]": "--highest-level",
+    ]
 
     private static func present() throws -> Promises {
         let request = #expect(throws: (any Error).self) {
@@ -32,15 +46,22 @@ struct ReleasedTests {
         }
     }
 
-    @Test func everythingThatAReleaseOfferedStillExists() throws {
+    @Test func everythingThatAReleaseOfferedExistsOrIsBrokenOnPurpose() throws {
         #expect(try Repository.files(under: Self.folder, suffix: ".txt") == Self.files)
         var present = try Self.present()
+        var broken: Set<String> = []
         for file in Self.files {
             let released = try Promises(text: Repository.text(of: file))
             #expect(released.lines.count > 150, "\(file)")
             for (line, words) in released.lines where line.verb == .ends { present.lines[line] = words }
-            #expect(released.broken(by: present) == [], "\(file)")
+            broken.formUnion(released.broken(by: present))
         }
+        #expect(broken.sorted() == Self.deliberateBreaks.keys.sorted())
+    }
+
+    @Test func theChangelogNamesEachDeliberateBreak() throws {
+        let changelog = try Repository.text(of: "ops/docs/CHANGELOG.md")
+        #expect(Set(Self.deliberateBreaks.values).filter { !changelog.contains($0) } == [])
     }
 
     @Test func callsThatFailStillEndWithTheSameStatus() async throws {

@@ -59,14 +59,8 @@ struct WantedLineTests {
     @Test func noOpenSearchIsNotSaidOfAnAnswerWithAGap() throws {
         let changes: [(inout PersonFindAnswer) -> Void] = [
             { $0.unreadRecords = 1 }, { $0.derivedPercent = 40 }, { $0.isCut = true }, { $0.isPartlyCompared = true },
-            { $0.subjects[0].hasTooManyNamesakes = true }, { $0.subjects[0].searchesLeftOut = 2 },
+            { $0.subjects[0].isPartlyCompared = true }, { $0.subjects[0].searchesLeftOut = 2 },
             { $0.searchesLeftOut = 3 },
-            // A centre of an earlier release shows nothing of a blocked person.
-            {
-                $0.subjects = [
-                    .init(subject: "17", blockedBy: [.init(matter: 1, state: "blocked", act: "1", date: "")])
-                ]
-            },
         ]
         let whole = Self.answer([Self.person([])])
         #expect(try Self.lines(whole)[0] == "Not wanted" && Self.lines(Self.answer([]))[0] == "Not wanted")
@@ -79,6 +73,15 @@ struct WantedLineTests {
         var late = whole
         late.freshness = [FreshnessAnswer(territory: "KZ-62", frontier: 4, ageSeconds: 86_400)]
         #expect(try Self.lines(late)[0] == "Not wanted · territories not heard from in the last hour: 1")
+    }
+
+    @Test func onlyThePassOfTheSearchRegistersIsAGap() throws {
+        var answer = Self.answer([Self.person([])])
+        answer.derivedPercent = 40
+        #expect(WantedAnswer(answer).gaps == [.deriving])
+        answer.areSearchesDerived = true
+        let received = try PersonFindAnswer(json: answer.json)
+        #expect(WantedAnswer(received).state == .noOpenSearch && received.derivedPercent == 40)
     }
 
     @Test func aWantedPersonWhomTwoListsLackIsCountedOnce() {

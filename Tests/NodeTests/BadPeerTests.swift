@@ -103,12 +103,11 @@ struct BadPeerTests {
             let node = try await house.open(OpenOptions(directory: path))
             self.node = node
             running = Task { try await node.run() }
-            // The first entries are the start of the lead, the node's address and the level, with one that is empty. A
-            // raise of the level closes the territories' connections, which a test would take for a fault.
-            try await until("the centre leads at its newest level and has applied its first four entries") {
+            // The first entries are an empty one, the start of the lead and the node's address.
+            try await until("the centre leads and has applied its first three entries") {
                 let (standing, status) = (try await self.standing(), try await node.nodeStatus())
-                return standing.leader == "centre-1" && standing.members.allSatisfy { $0.applied >= 4 }
-                    && status.level == status.highestLevel
+                return standing.leader == "centre-1" && standing.members.allSatisfy { $0.applied >= 3 }
+                    && status.state == "serving"
             }
         }
 
@@ -135,6 +134,13 @@ struct BadPeerTests {
                 try await Task.sleep(for: .milliseconds(25))
             }
             Issue.record("this did not happen in time: \(what)")
+        }
+
+        func untilConnected(_ territory: any RunningNode) async throws {
+            try await until("the territory is connected") {
+                guard case .territory(let status) = try await territory.clusterStatus() else { throw Wrong() }
+                return status.isConnected
+            }
         }
 
         func refused() async throws -> UInt64 { try await node.nodeStatus().refusedMessages }
@@ -197,7 +203,7 @@ struct BadPeerTests {
                 .changeMembers, MemberChangeRequest(verb: .add, nodes: [member], isDryRun: false, force: ""))
         }
 
-        private func ask(
+        func ask(
             _ operation: Contract.Operation, _ request: (any ContractValue)? = nil
         ) async throws -> JSONValue {
             try await node.ask(ServiceCall(operation, body: request?.bytes ?? [], caller: Self.operatorsOwn))

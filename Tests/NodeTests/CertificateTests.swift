@@ -198,7 +198,7 @@ struct CertificateTests {
         let centre = try await Centre()
         _ = try await Territory(at: centre)
         let service = try #require(centre.node as? CentreService)
-        let greeting = Greeting(version: 1, cluster: [], software: "esep 4.0.0", level: .fourth)
+        let greeting = Greeting(version: 1, cluster: [], software: "esep 8.0.0", level: .newest)
         for (days, count) in [(100, 0), (20, 1)] as [(UInt64, Int)] {
             let end = CertificateLife.now + days * 86_400
             let report = Message.nodeReport(NodeReport(freeBytes: 1, certificateEnd: end))

@@ -72,14 +72,6 @@ struct ConvictionCertificateTests {
         #expect(refusal(clean, Self.nobody) == .refused && refusal(convicted, Self.nobody) == nil)
     }
 
-    /// Their rules do not say which states are convictions, so everybody would seem to have none.
-    @Test func centresBelowLevelFourWriteNoCertificate() throws {
-        let former = try ReleasedLaw.catalogue(at: 3).newest
-        #expect(throws: NodeError.self) {
-            try ConvictionCertificate.convictions(of: Self.nobody, among: Self.nobody, in: former)
-        }
-    }
-
     @Test(arguments: [
         ("Suharjono", "", true), ("", "Suharjono", true), ("-", "Suharjono", true), ("Ахметов", "Ержан", false),
         ("", "Ержан", false),

@@ -130,7 +130,7 @@ struct FreeTextTests {
         #expect(others.sorted() == marked)
     }
 
-    /// No card of these kinds has a field for a person. The last one is stored as level 4 stored it.
+    /// No card of these kinds has a field for a person. The last one has its free text in clear, as stored cards can.
     @Test func aNameInAFreeTextIsFoundAndHiddenAndOlderTextsInClearAreListed() async throws {
         let nodes = try await JoinedNodes()
         let (catalogue, service) = (nodes.node.catalogue, nodes.service)

@@ -2,12 +2,11 @@ import CentreState
 import Contract
 import Storage
 import Testing
-import Wire
 
 @testable import Node
 @testable import NodeBase
 
-/// Centre and territory as real nodes in this process. Both work at the newest level.
+/// Centre and territory as real nodes in this process.
 struct JoinedNodes {
     let centre: BadPeerTests.Centre
     let territory: CertificateTests.Territory
@@ -20,10 +19,7 @@ struct JoinedNodes {
         try await territory.start()
         service = try #require(centre.node as? CentreService)
         node = try #require(territory.node as? TerritoryService)
-        let (service, node) = (service, node)
-        try await centre.until("both work at the newest level") {
-            service.levelInForce.current == .newest && node.levelInForce.current == .newest
-        }
+        try await centre.untilConnected(node)
     }
 
     /// Registers cards at the territory, and waits until the centre has them.

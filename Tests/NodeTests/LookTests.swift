@@ -31,7 +31,7 @@ struct LookTests {
         let territory = try await CertificateTests.Territory(at: centre, name: "kz-39-1", territory: "KZ-39")
         try await territory.start()
         let node = try #require(territory.node)
-        try await centre.until("the territory knows the centre's level") { try await node.nodeStatus().level ?? 0 >= 2 }
+        try await centre.untilConnected(node)
         let kind = try #require(node.catalogue.newest.kind("WN-1"))
         let clerk = Caller(officer: "clerk")
         func submit(_ text: String) async throws -> String {

@@ -20,8 +20,8 @@ struct LostReceiptTests {
         try await territory.start()
         let service = try #require(centre.node as? CentreService)
         let node = try #require(territory.node as? TerritoryService)
-        try await centre.until("the territory works at the newest level and has a key for bundles") {
-            try node.bundleFiles.status().epoch > 0 && node.levelInForce.current == .newest
+        try await centre.until("the territory has a key for bundles") {
+            try node.bundleFiles.status().epoch > 0
         }
         let caller = Caller(officer: "operator")
         let bundle = try await node.bundleFiles.export(BundlePartQuestion(), caller: caller)

@@ -24,7 +24,7 @@ import Wire
 struct OfficerDeliveryTests {
     typealias Territory = CertificateTests.Territory
 
-    /// A centre at the newest level that issues passwords.
+    /// A centre that issues passwords.
     private struct Office {
         let centre: BadPeerTests.Centre
         let service: CentreService

@@ -162,7 +162,7 @@ struct ProofTests {
         let territory = try await CertificateTests.Territory(at: centre, name: "kz-39-1", territory: "KZ-39")
         try await territory.start()
         let node = try #require(territory.node as? TerritoryService)
-        try await centre.until("the territory knows the centre's level") { try await node.nodeStatus().level ?? 0 >= 3 }
+        try await centre.untilConnected(node)
         let kind = try #require(node.catalogue.newest.kind("WN-1"))
         let outcome = try await node.submit(Array(kind.example.utf8), kind: nil, caller: Caller(officer: "clerk"))
         guard case .registered(let number, _) = outcome else {
@@ -224,7 +224,7 @@ struct ProofTests {
         let territory = try await CertificateTests.Territory(at: centre, name: "kz-39-1", territory: "KZ-39")
         try await territory.start()
         let node = try #require(territory.node as? TerritoryService)
-        try await centre.until("the territory knows the centre's level") { try await node.nodeStatus().level ?? 0 >= 3 }
+        try await centre.untilConnected(node)
         let service = try #require(centre.node as? CentreService)
         let question = HeadQuestion(author: node.node.seat.author.number, tree: "", size: 0)
         try await centre.until("the centre proves the territory's last entry") {

@@ -211,7 +211,7 @@ struct ReachTests {
         }
         try await cluster.centre.until("the node has reported") { try await report() != nil }
         let connected = try #require(try await report())
-        #expect(connected.release == "esep \(Release.version)" && connected.highestLevel == 7)
+        #expect(connected.release == "esep \(Release.version)" && connected.highestLevel == UInt64(Release.level))
         #expect(connected.diskFreeBytes ?? 0 > 0 && connected.backup?.succeededAt == nil)
         #expect((400...403).contains(connected.certificateDays(at: BadPeerTests.Centre.now * 1_000) ?? 0))
         let own = try await cluster.ownTerritory().report

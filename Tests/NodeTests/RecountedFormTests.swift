@@ -49,7 +49,7 @@ struct RecountedFormTests {
         #expect(try await run(["period": "2025-03", "public": "true"]).placed.map(\.position) == [nil])
 
         let wrong: [(query: [String: String], field: String, words: String)] = [
-            (["at": "0"], "at", "before the raise to level 5"), (["at": "\(UInt64.max)"], "at", "has not reached"),
+            (["at": "\(UInt64.max)"], "at", "has not reached"),
             (["at": "-1"], "at", "not a position"), (["at": "filed"], "at", "is not published"),
             (["at": at, "public": "true"], "at", "not for the public"),
             (["at": at, "period": "1926-01..2026-01"], "period", "not a single period"),

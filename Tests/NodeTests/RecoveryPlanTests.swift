@@ -63,7 +63,6 @@ struct RecoveryPlanTests {
     @Test func restoresOfOneBackupShareNoNumberAndEachHasALaterGeneration() throws {
         var backup = Self.centre("centre-1", 1, terms: [1], voters: [1])
         backup.centre?.isCopied = true
-        backup.centre?.level = 5
         let seconds: [UInt64] = [0, 1, 2, 60, 3_600, 86_400, 7 * 86_400]
         let plans = try seconds.map { try RecoveryPlan([backup], wallMilliseconds: (1_790_000_000 + $0) * 1000) }
         let numbers = plans.map(\.number).sorted()
@@ -73,9 +72,6 @@ struct RecoveryPlanTests {
         backup.centre?.generation = 1_800_000_000
         #expect(try RecoveryPlan([backup], wallMilliseconds: 0).generation == 1_800_000_001)
         #expect(try RecoveryPlan([backup], wallMilliseconds: .max).generation < .max)
-        backup.centre?.generation = 0
-        backup.centre?.level = 4
-        #expect(try RecoveryPlan([backup], wallMilliseconds: 1_790_000_000_000).generation == 1)
     }
 
     /// A territory ignores a centre of an earlier generation than it knows.

@@ -85,15 +85,17 @@ struct TurnTests {
         let centre = try await BadPeerTests.Centre()
         let territory = try await CertificateTests.Territory(at: centre)
         try await centre.close()
-        // The cluster began with an earlier release, so the node's own editions have no proceedings.
-        _ = try NodeConfiguration.change(territory.directory) { ($0.catalogueLevel, $0.joinedLevel) = (nil, nil) }
         try await territory.start()
         let service = try #require(territory.node as? TerritoryService)
         await service.settled()
-        #expect(service.proceedingCodes.isEmpty)
+        #expect(!service.proceedingCodes.contains("PETITION"))
 
         var source = try #require(EditionSource.embedded().last)
         source.from = Day(year: 2026, month: 3, day: 1)
+        // Only the new edition knows that the card opens this proceeding.
+        let file = source.files.removeValue(forKey: "REQUEST.json")
+        let text = String(decoding: try #require(file), as: UTF8.self)
+        source.files["PETITION.json"] = Array(text.replacing("REQUEST", with: "PETITION").utf8)
         var decision = Decision(
             act: Decision.Act(number: "1", date: source.from, basis: "Order 1", officer: "test"),
             matter: .editionEnacted(source.text))
@@ -117,7 +119,7 @@ struct TurnTests {
         let frontier = Frontier(author: service.author.number, index: state.frontier, digest: state.frontierDigest)
         let refusal = try await service.take(Downlink(first: state.downlink + 1, items: items), frontier)()
         #expect(refusal == nil)
-        #expect(try service.openings(of: "REQUEST", from: 0, limit: 9) == [opening])
+        #expect(try service.openings(of: "PETITION", from: 0, limit: 9) == [opening])
         try await territory.stop()
     }
 }

@@ -1,9 +1,6 @@
 # shellcheck shell=bash disable=SC2154
 # Further jobs of release 4.0.0.
 
-has_newest_level() { "$esep" node status --json "${territory[@]}" | jq -e '.level == .highest_level' >/dev/null; }
-until_true 120 "the newest level" has_newest_level
-
 # A body checks its table without a node. The clerk registers it with control totals, and finds a card by its id.
 card WN-1 '.doc_id = "in-table" | .case_no = "263900031000018" | del(.person.previous_names)' |
     jq -r '[paths(type != "object")] as $paths | ($paths | map(join("."))), [getpath($paths[])] | @csv' >"$work/table.csv"

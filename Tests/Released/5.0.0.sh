@@ -2,11 +2,9 @@
 # Further jobs of release 5.0.0.
 
 status_has() { "$esep" node status --json "${@:2}" | jq -e "$1" >/dev/null; } # CONDITION OPTION…
-until_true 120 "the newest level" status_has '.level == .highest_level' "${territory[@]}"
 
-# An operator finalises an upgrade, adds officers from a table, and suspends one at the territory.
+# An operator adds officers from a table, and suspends one at the territory.
 gives '.level >= 5' node status "${centre[@]}"
-gives '.level >= 5' cluster config --level "$(member .level)" "${centre[@]}"
 printf '%s\n' 'login;name;post;body;role;territory' 'listed;Serikova A.;clerk;Office;registrar;KZ-39' >"$work/officers.csv"
 ends 0 officer add-list "$work/officers.csv" --out "$work/passwords" "${act[@]}" "${centre[@]}"
 grep -rq listed "$work/passwords" || broken "the officer has no password slip"

@@ -2,7 +2,6 @@
 # Further jobs of release 6.0.0.
 
 territory_shows() { "$esep" "${@:2}" --json "${territory[@]}" | jq -e "$1" >/dev/null; } # CONDITION WORD…
-until_true 120 "the newest level" territory_shows '.level == .highest_level' node status
 
 # A supervisor opens a legacy register. A clerk checks and loads a card with a gap, a printed number and a former Code.
 gives '.code == "OLD-39"' sender register OLD-39 --before 2020-01-01 "${act[@]}" "${centre[@]}"

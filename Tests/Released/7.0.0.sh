@@ -1,9 +1,6 @@
 # shellcheck shell=bash disable=SC2154
 # Further jobs of release 7.0.0.
 
-has_level_7() { "$esep" node status --json "${territory[@]}" | jq -e '.level >= 7' >/dev/null; }
-until_true 120 "level 7" has_level_7
-
 # A clerk names the kind outside the card. A correction is validated like a new card.
 card CR-1 'del(.form_code) + {doc_id: "seventh", case_no: "263900031000070", registration_no: "70", victims_count: 70}' \
     >"$work/seventh.json"
