@@ -135,7 +135,10 @@ import Wire
         #expect(try Self.derived(fixture)["account"] != before["account"])
         try Self.expectEqualRows(fixture, stores[1])
         let stale = try fixture.rows(
-            "SELECT at FROM record WHERE kind IN ('WN-1', 'CR-2') AND day >= \(Self.february.number) ORDER BY at")
+            """
+            SELECT at FROM record WHERE kind IN ('WN-1', 'CR-2') AND day >= \(Self.february.number)
+            ORDER BY kind <> 'WN-1', at
+            """)
         #expect(stale.count > 3)
         #expect(try Self.readRecords(fixture) == stale.map { $0[0] })
     }
@@ -277,7 +280,7 @@ import Wire
         try Self.step(fixture, untilRead: 200)
         try Self.enact(from: Self.today, [Self.otherSearches, Self.noSuspects], in: fixture)
         try Self.enact(from: Day(year: 2026, month: 6, day: 1), [Self.noSuspects], in: fixture)
-        #expect(try fixture.store.derivedPercent() == 95)
+        #expect(try fixture.store.derivationPasses().first?.percent == 47)
         #expect(try fixture.rows("SELECT DISTINCT opened FROM account") == [["20100"]], "the former rules answer")
         try fixture.finishDeferredWork()
         #expect(try Self.readRecords(fixture).count == 210)

@@ -1,5 +1,6 @@
 import Accounts
 import CentreState
+import Consensus
 import Records
 import Roles
 import Storage

@@ -141,7 +141,7 @@ struct PersonMigrationTests {
         try wantAndBlock("W1", StatedPerson(Self.ali, iin: Self.one))
         try fixture.rewindToLevelThree()
         try want("W2", StatedPerson(Self.ali, iin: Self.one))
-        while try fixture.store.derivedPercent() != nil { try fixture.apply([.own([])]) }
+        while try fixture.store.isDerivingPersons() { try fixture.apply([.own([])]) }
         try want("W3", StatedPerson(Self.ali, iin: Self.one))
         try want("W4", StatedPerson("Ким Олег Иванович", iin: Self.two))
         try fixture.finishDeferredWork()

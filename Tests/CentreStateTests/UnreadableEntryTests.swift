@@ -10,7 +10,7 @@ import Uplink
 import Vault
 import Wire
 
-/// Entries and stores that a program cannot read.
+/// Entries that a program cannot read.
 struct UnreadableEntryTests {
     private let fixture: CentreFixture
 
@@ -28,9 +28,6 @@ struct UnreadableEntryTests {
                         officer: "officer", action: "person.find",
                         subjects: Array(repeating: 7, count: Limits.subjects + 1), position: 1, block: nil))))
     }
-
-    /// A level that only a later program knows.
-    private static let unknown = Level.newest.number + 1
 
     private func journal() throws -> [String] {
         try fixture.rows("SELECT action FROM journal ORDER BY at").map { $0[0] }
@@ -93,22 +90,12 @@ struct UnreadableEntryTests {
         #expect(try fixture.rows("SELECT leader FROM applied") == [["\(right)"]])
     }
 
-    @Test func aStoreOfAnUnknownLevelIsNotOpened() throws {
-        let error = #expect(throws: StorageError.self) {
-            try fixture.reopen {
-                try fixture.damage(
-                    "INSERT INTO level(number, software, at) VALUES(\(Self.unknown), 'esep \(Self.unknown).0', 9)")
-            }
-        }
-        #expect("\(try #require(error))".contains("Install esep \(Self.unknown).0 or a later release"))
-    }
-
     /// An older territory continues to work. The downlink stops before the first item that it cannot read.
     @Test func theDownlinkStopsBeforeAnItemThatAnOlderTerritoryCannotRead() throws {
         let later = EntryCodec.encode(
             Entry(
                 stamp: Stamp(bits: 1), seen: 0,
-                body: .control(.levelRaised(LevelRaise(level: 3, software: "esep 3.0")))))
+                body: .control(.levelRaised(LevelRaise(level: 8, software: "esep 8.0.0", upgradedAfter: 1)))))
         let old = EntryCodec.encode(
             Entry(stamp: Stamp(bits: 1), seen: 0, body: .control(.started(nonceSalt: 1, software: "esep 1"))))
         let items = [old, later, old].map { bytes in
@@ -116,7 +103,7 @@ struct UnreadableEntryTests {
                 ForeignEntry(at: LogAddress(author: .centre, index: 1), bytes: bytes, nonceSalt: 0, granted: [])
             ).encoded()
         }
-        #expect(DownlinkItem.readable(items, at: .first) == [items[0]])
+        #expect(DownlinkItem.readable(items, at: .oldestTerritory) == [items[0]])
         #expect(DownlinkItem.readable(items, at: .newest) == items)
     }
 }

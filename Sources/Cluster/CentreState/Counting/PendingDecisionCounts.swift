@@ -97,7 +97,7 @@ package struct PendingDecisionCounts {
     ///
     /// - Parameter notes: codes of rules for which nobody has to do anything.
     package static func findings(except notes: [String]) -> String {
-        // Findings of early releases have no day.
+        // Stored findings can lack the day.
         """
         NULLIF(raised, 0) AS day FROM finding
         WHERE withdrawn IS NULL AND code NOT IN (\(notes.map { "'\($0)'" }.joined(separator: ", ")))

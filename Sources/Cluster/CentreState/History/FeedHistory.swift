@@ -61,7 +61,7 @@ package struct FeedHistory {
     /// Position of the stamp, and the leader's time there in Unix milliseconds.
     package var position: (index: UInt64, milliseconds: UInt64) { (UInt64(present.index), present.milliseconds) }
 
-    /// Returns nil if the running transaction has just restarted the history.
+    /// Returns nil before the first position of the history, for example between a migration and the next entry.
     ///
     /// - Parameter layout: text that differs whenever equal cards give other rows in the database.
     package init?(_ store: CentreStore, key: ShortHash, layout: String) throws(StorageError) {
@@ -136,7 +136,7 @@ package struct FeedHistory {
         return point
     }
 
-    /// Returns the stamp of the connection's snapshot.
+    /// Returns the stamp of the connection's snapshot; nil before the first position of the history.
     static func stamp(_ key: ShortHash, _ layout: String, _ connection: Connection) throws -> String? {
         try point(at: Int64(CentreStore.applied(connection).number), key, layout, connection)?.stamp
     }

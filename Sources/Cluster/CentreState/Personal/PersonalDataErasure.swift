@@ -34,7 +34,7 @@ struct PersonalDataErasure: ApplyComponent {
             try noteKey(of: block, by: at.author, erasure)
             try AuditIndex(apply: apply).delete(block, at: at)
         }
-        try apply.fingerprints.note(act.number, former: renamed.earlier.union(renamed.persons.keys))
+        try apply.fingerprints.note(act.number, former: formerSubjects(of: renamed))
     }
 
     /// Closes the destroyed data of a record that has just been opened. A recovered centre can decide on a destruction
@@ -50,7 +50,7 @@ struct PersonalDataErasure: ApplyComponent {
             guard !parts.isEmpty else { continue }
             try close(anchor, parts, erasure, &renamed)
             try noteKeys(ofLooksAt: renamed, erasure)
-            try apply.fingerprints.note(matter.number, former: renamed.earlier.union(renamed.persons.keys))
+            try apply.fingerprints.note(matter.number, former: formerSubjects(of: renamed))
         }
     }
 
@@ -219,7 +219,12 @@ struct PersonalDataErasure: ApplyComponent {
         try noteKeys(ofLooks: looks.sorted().map(LogAddress.init(packed:)), erasure)
     }
 
-    /// Returns the numbers that only cards of these subjects had before a `PersonDerivation`.
+    /// Returns the subjects that can still have fingerprints of the destroyed persons.
+    private func formerSubjects(of renamed: Renamed) throws -> Set<SubjectNumber> {
+        try renamed.earlier.union(renamed.persons.keys).union(formerNumbers(of: renamed.persons.keys))
+    }
+
+    /// Returns the numbers that only cards of these subjects had before a migration gave them other subjects.
     private func formerNumbers(of subjects: some Sequence<SubjectNumber>) throws -> Set<SubjectNumber> {
         let select = try connection.statement(
             """

@@ -296,8 +296,8 @@ struct RestrictionPropagation: ApplyComponent {
 
 extension CentrePersonalData {
     /// Returns the persons on late cards that no act hides yet, with the matters that have closed their other data.
-    /// Returns none before all cards that arrived during a migration are compared, because an act seems to know all cards
-    /// before it.
+    /// Returns none before all cards that arrived during a migration are compared, because an act seems to know all
+    /// cards before it.
     ///
     /// - Parameter refused: matters whose cards are left out.
     package func lateCards(

@@ -169,7 +169,7 @@ package struct CentreAuditLog {
         return numbers
     }
 
-    /// Stands for an action in a search for acts that name a person. Earlier releases did not refuse them.
+    /// Stands for an action in a search for acts that name a person. Stored entries can have them.
     package static let namingActs = "act.naming"
     private static let isOrder = """
         ?1 IS NOT NULL AND (+at IN (SELECT at FROM decision) OR action = 'record.transferred'
