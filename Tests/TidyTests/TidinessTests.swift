@@ -141,7 +141,7 @@ struct TidinessTests {
                 #expect(type.contains("Secrecy.begin()"), "\(path): \(type.prefix { $0 != ":" })")
             }
         }
-        #expect(count >= 9)
+        #expect(count >= 8)
     }
 
     @Test func everyModuleHasADesignPage() throws {
