@@ -1,17 +1,18 @@
 import Law
 import Records
 import StoreBase
-import Wire
 
 /// Parts of the law that derived rows depend on, and that differ between two laws.
 ///
 /// Editions are compared without their texts for people. Forms, layouts, examples, letters, settlements and terms of
 /// storage are left out, because no derived row rests on them. Any other difference counts, also a harmless one.
-struct ChangedInputs: Equatable {
+struct ChangedInputs {
     /// First accounting day of the cards that must be derived again, by card kind.
     var kinds: [String: Day] = [:]
     /// Card kinds whose search terms can differ. Other cards may find them only now.
     var kindsWithOtherKeys: Set<String> = []
+    /// Card kinds that can describe other persons now. Any card can tie a search to a person.
+    var kindsWithOtherPersons: Set<String> = []
     /// First day of the events whose account entries can differ although the events do not, by account type.
     var accountTypes: [String: Day] = [:]
     /// Senders whose earlier register ends on another day.
@@ -21,20 +22,32 @@ struct ChangedInputs: Equatable {
     /// Later days from which records about unnamed persons are compared by other rules.
     var likenessDays: Set<Day> = []
 
+    /// True after an upgrade, which can change any rule.
+    private(set) var isEverything = false
+
     /// Day before all cards and events.
     static let always = Day(Int32.min)
 
-    var isEmpty: Bool { self == ChangedInputs() }
+    var isEmpty: Bool { kinds.isEmpty && accountTypes.isEmpty && senders.isEmpty && territories.isEmpty }
 
     init() {}
+
+    /// Creates the inputs of all cards and registers.
+    init(allOf catalogue: Catalogue, today: Day) {
+        for (former, next) in zip(catalogue.editions, catalogue.editions.dropFirst())
+        where next.from > today && next.likeness != former.likeness {
+            likenessDays.insert(next.from)
+        }
+        isEverything = true
+        for kind in catalogue.editions.flatMap(\.kinds) { kinds[kind.code] = Self.always }
+        for type in catalogue.editions.flatMap(\.accountTypes) { accountTypes[type.code] = Self.always }
+    }
 
     /// - Parameter today: last day on which a stored card can have been accounted.
     init(from before: NationLaw, to after: NationLaw, today: Day) {
         let (former, present) = (before.catalogue, after.catalogue)
         if !former.editions.elementsEqual(present.editions, by: ===) { compare(former, present, today: today) }
-        if after.level >= .seventh { compareRates(former, present, today: today) }
-        // A level also changes rules that are written in Swift.
-        if before.level != after.level { addAll(of: former.editions + present.editions, since: Self.always) }
+        compareRates(former, present, today: today)
         for sender in before.senders.sendersOfEarlierRegisters + after.senders.sendersOfEarlierRegisters
         where before.senders.sender(sender)?.earlierUntil != after.senders.sender(sender)?.earlierUntil {
             senders.insert(sender)
@@ -97,17 +110,27 @@ struct ChangedInputs: Equatable {
 
     private mutating func compareCards(_ former: Edition, _ present: Edition, since: Day) {
         let isAnyKind =
-            former.level != present.level || former.calendar != present.calendar || !former.keepsCodes(in: present)
+            former.calendar != present.calendar || !former.keepsCodes(in: present)
         for code in Set((former.kinds + present.kinds).map(\.code)) {
             let (before, after) = (KindInputs(code, in: former), KindInputs(code, in: present))
             if isAnyKind || before != after { kinds[code] = min(since, kinds[code] ?? since) }
             if before.keys != after.keys { kindsWithOtherKeys.insert(code) }
+            if !before.personFields.isSubset(of: after.personFields) { kindsWithOtherPersons.insert(code) }
         }
     }
 
-    private mutating func addAll(of editions: [Edition], since: Day) {
-        for kind in editions.flatMap(\.kinds) { kinds[kind.code] = since }
-        for type in editions.flatMap(\.accountTypes) { accountTypes[type.code] = since }
+    /// Returns the inputs of one pass.
+    ///
+    /// - Parameter formerKinds: card kinds that the search registers read before the change.
+    func part(_ pass: DerivationPass, _ searches: SearchInputs, formerKinds: Set<String>) -> ChangedInputs {
+        var part = self
+        // An earlier change can have left cards of these kinds to the other pass.
+        let moved = searches.kinds.symmetricDifference(formerKinds)
+        for kind in moved { part.kinds[kind] = Self.always }
+        let first = searches.kinds.union(moved).union(kindsWithOtherPersons)
+        part.kinds = part.kinds.filter { first.contains($0.key) == (pass == .search) }
+        part.accountTypes = accountTypes.filter { searches.types.contains($0.key) == (pass == .search) }
+        return part
     }
 }
 
@@ -137,6 +160,23 @@ private struct KindInputs: Equatable {
     }
 
     var keys: [String] { fields.filter(\.isKey).map(\.path) }
+
+    /// Fields that can say who somebody is, with their meaning. A new field is on no stored card.
+    var personFields: Set<PersonField> {
+        let telling = fields.filter { $0.role != nil || ![.clear, .text].contains($0.placement) }
+        return Set(telling.flatMap { [$0] + $0.members }.map(PersonField.init))
+    }
+
+    struct PersonField: Hashable {
+        let number: FieldNumber
+        let path: String
+        let placement: Placement
+        let role: FieldRole?
+
+        init(_ field: Field) {
+            (number, path, placement, role) = (field.number, field.path, field.placement, field.role)
+        }
+    }
 }
 
 extension Edition {

@@ -1,5 +1,7 @@
 import Records
 import Storage
+import StoreBase
+import Vault
 import Wire
 
 /// Last steps of derivations, with their records. The index notes the last step whose search terms it has written, so a
@@ -28,6 +30,25 @@ struct DerivedSteps {
             row.text(0).split(separator: ",").compactMap { Int64($0) }
         }
     }
+
+    /// Returns the search terms of the subjects of a record, which a `SubjectRenewal` can have changed.
+    func subjectTerms(of anchor: Int64, in store: CentreStore) throws -> [NodeIndex.Term] {
+        let rows = store.subjectRows(connection)
+        let terms: [[NodeIndex.Term]] = try connection.rows(
+            """
+            SELECT number, core, facts FROM subject CROSS JOIN said ON said.subject = number
+            WHERE matter IS NULL AND number IN (
+                SELECT subject FROM party WHERE record = ?1
+                UNION ALL SELECT subject FROM document_name WHERE record = ?1)
+            """, anchor
+        ) { row in
+            guard let core = Token(row.bytes(1)) else { return [] }
+            return StatedSubject(core: core, said: try rows.said(row.bytes(2)), store.blind).keys.map {
+                NodeIndex.Term(token: $0, value: UInt64(row.integer(0)))
+            }
+        }
+        return terms.flatMap(\.self)
+    }
 }
 
 extension CentreApply {
@@ -36,7 +57,7 @@ extension CentreApply {
     /// - Parameter isLast: true if no other record waits.
     func noteDerived(_ anchors: [Int64], isLast: Bool) throws {
         let step = try counters.next(CentreCounters.derived)
-        if level >= .fifth { try DerivedSteps(connection: connection).insert(step, anchors: anchors) }
+        try DerivedSteps(connection: connection).insert(step, anchors: anchors)
         indexing.upTo[.derived] = EntryIndex(step)
         if isLast || step.isMultiple(of: DerivedSteps.interval) { indexing.endsLot = true }
     }

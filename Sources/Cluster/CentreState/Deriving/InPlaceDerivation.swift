@@ -3,20 +3,20 @@ import Law
 import Records
 import Storage
 import StoreBase
-import Synchronization
-import Vault
 
-/// Derives the rows again whose inputs a decision or a level has changed, from level 5 on. It writes only rows that
-/// differ.
+/// Derives the rows again whose inputs a decision or an upgrade has changed. It writes only rows that differ.
 ///
-/// Each empty proposal does one step of the first stage that has work:
+/// The work has two passes (`DerivationPass`). Each empty proposal does one step of the first stage that has work:
 ///
-/// 1. List the records that rest on a changed input (`StaleRecords`), and the scopes of their events.
-/// 2. Open each record once. Subjects, facts, search terms and proceedings change at once. Events are staged.
-/// 3. Store the staged events scope by scope, with the account entries that follow from them.
-/// 4. Judge the records by the national rules.
+/// 1. List the records of the pass that rest on a changed input (`StaleRecords`), and the scopes of their events.
+/// 2. Open each record (`RecordDerivation`). Subjects, facts, search terms and proceedings change at once. Events are
+///    staged.
+/// 3. Store the staged events scope by scope, with the account entries that follow from them. The first pass stores
+///    only those of the search registers.
+/// 4. Judge the records by the national rules. The first pass judges only the findings that a wanted answer rests on.
 ///
-/// Progress is kept in tables. Another change adds to the list, and repeats no work that it does not concern.
+/// Progress is kept in tables. Another change adds to the lists, and repeats no work that it does not concern. If it
+/// concerns the search registers, the second pass waits for the first one again.
 struct InPlaceDerivation: ApplyComponent {
     let apply: CentreApply
 
@@ -28,32 +28,50 @@ struct InPlaceDerivation: ApplyComponent {
     enum Counter {
         /// 1 until all accounts are derived.
         static let isRunning = "stale"
-        /// Address at which the search for stale records continues, plus 1.
-        static let search = "stale search"
-        static let listed = "stale listed"
-        static let done = "stale done"
+        /// 1 until the first pass has ended.
+        static let isFirstRunning = "stale first"
+        /// 1 if the subjects of all cards are found and grouped again (`SubjectRenewal`).
+        static let renewsSubjects = "stale subjects"
         /// 1 if `changed_account` has no rows of an earlier derivation.
         static let notesChanges = "stale notes"
     }
 
-    private var records: StaleRecords { StaleRecords(connection: connection) }
+    private func records(_ pass: DerivationPass) -> StaleRecords { StaleRecords(connection: connection, pass: pass) }
     private var events: StagedEvents { StagedEvents(connection: connection) }
 
-    func isRunning() throws -> Bool { try apply.counters.value(Counter.isRunning) != 0 }
+    private func isSet(_ counter: String) throws -> Bool { try apply.counters.value(counter) != 0 }
+
+    func isRunning() throws -> Bool { try isSet(Counter.isRunning) }
+
+    // MARK: Beginning
+
+    /// Marks every card and register stale, after an upgrade. Reads no card and no index.
+    ///
+    /// - Parameter changesNameKeys: true if the release has other name keys, or groups subjects by other rules. Any
+    ///   card can then tie a search to a person, so checks wait for both passes.
+    func beginAll(changesNameKeys: Bool) throws {
+        let inputs = ChangedInputs(allOf: law.catalogue, today: Day(milliseconds: apply.latestMilliseconds))
+        guard try begin(inputs, formerKinds: nil) else { return }
+        try scheduleComparing(on: inputs.likenessDays)
+        guard changesNameKeys else { return }
+        apply.counters.set(Counter.renewsSubjects, 1)
+        // New cards of a restricted person are recognised only by the new keys.
+        try list(try records(.search).addRestricted(), in: .search)
+    }
 
     /// Begins to derive what depends on a difference between an earlier law and the one in force.
     func begin(since before: NationLaw) throws {
         // The clock of a territory may be some minutes ahead.
         let last = Day(milliseconds: apply.leaderMilliseconds + CentrePreparer.toleranceMilliseconds)
         var inputs = ChangedInputs(from: before, to: law.nation, today: last)
-        for day in inputs.likenessDays {
-            try DueRows(statements: statements).insert(Self.likeness, on: day.adding(days: -1))
-        }
-        inputs.likenessDays = []
+        try scheduleComparing(on: inputs.likenessDays)
         for load in law.nation.senders.closedLoads where before.senders.sender(load.sender)?.closedLoad == nil {
             if try hasDecisionsToConfirm(load.sender) { inputs.senders.insert(load.sender) }
         }
-        try begin(inputs)
+        // Most decisions are about officers or single persons.
+        let isEnacted = !before.catalogue.editions.elementsEqual(law.catalogue.editions, by: ===)
+        guard isEnacted || !inputs.isEmpty else { return }
+        try beginChange(inputs, formerKinds: SearchInputs(before.catalogue).kinds)
     }
 
     /// True if a sender has cards whose own statement of a decision counts once its load is closed.
@@ -67,149 +85,156 @@ struct InPlaceDerivation: ApplyComponent {
     /// Key that is due when other rules for the comparison of unnamed persons come into force.
     private static let likeness = PendingRuleChecks.Key(anchor: 0, code: "likeness", path: "")
 
+    private func scheduleComparing(on days: Set<Day>) throws {
+        for day in days { try DueRows(statements: statements).insert(Self.likeness, on: day.adding(days: -1)) }
+    }
+
     /// Begins to compare all open records about unnamed persons. Returns false if the key belongs to another duty.
     func beginComparing(_ key: PendingRuleChecks.Key) throws -> Bool {
         guard key == Self.likeness else { return false }
         var inputs = ChangedInputs()
         inputs.addCompared(by: law.catalogue.editions)
-        try begin(inputs)
+        try beginChange(inputs, formerKinds: nil)
         return true
     }
 
-    private func begin(_ inputs: ChangedInputs) throws {
-        guard !inputs.isEmpty, try connection.holds("SELECT 1 FROM record") else { return }
-        try connection.execute(StaleRecords.tables + StagedEvents.tables)
-        try records.add(inputs)
-        try events.beginSearch()
+    /// Returns false if nothing is stale.
+    ///
+    /// - Parameter formerKinds: card kinds that the search registers read before; nil for the same ones as now.
+    private func begin(_ inputs: ChangedInputs, formerKinds: Set<String>?) throws -> Bool {
+        let searches = SearchInputs(law.catalogue)
+        let parts = DerivationPass.allCases
+            .map { (pass: $0, inputs: inputs.part($0, searches, formerKinds: formerKinds ?? searches.kinds)) }
+            .filter { !$0.inputs.isEmpty }
+        guard !parts.isEmpty, try connection.holds("SELECT 1 FROM record") else { return false }
+        for pass in DerivationPass.allCases { try records(pass).makeTables() }
+        try connection.execute(StagedEvents.tables)
+        for (pass, inputs) in parts {
+            try records(pass).add(inputs)
+            try events.beginSearch(pass)
+            apply.counters.set(PassCounters(pass).position, 1)
+            if pass == .search { apply.counters.set(Counter.isFirstRunning, 1) }
+        }
         apply.counters.set(Counter.isRunning, 1)
-        apply.counters.set(Counter.search, 1)
         try apply.deferredTasks.put(off: .stale, on: 0)
+        return true
     }
 
-    /// Does the next step before the judging.
-    func step() throws {
+    /// Begins with one step of the search, so that a change without a stale search card causes no gap.
+    private func beginChange(_ inputs: ChangedInputs, formerKinds: Set<String>?) throws {
+        let wasFirstRunning = try isSet(Counter.isFirstRunning)
+        guard try begin(inputs, formerKinds: formerKinds), !wasFirstRunning,
+            try searchRecords(.search, SearchInputs(law.catalogue))
+        else { return }
+        if try !records(.search).hasInputs(), try !records(.search).hasUnderived() { endFirstPass() }
+    }
+
+    private func endFirstPass() {
+        for name in [Counter.isFirstRunning] + PassCounters(.search).all { apply.counters.set(name, 0) }
+    }
+
+    // MARK: Steps
+
+    /// Does the next step before the judging of all records. Returns the tests that must be judged now.
+    func step() throws -> [PendingRuleChecks.Key] {
         guard law.persons == .present, statements.sets == [.present] else {
-            // A `Derivation` from below level 4 comes first. Officials see the changes of both as one list.
+            // The persons of a migrated store come first. Officials see the changes of both derivations as one list.
             apply.counters.set(Counter.notesChanges, 1)
-            return try apply.deferredTasks.put(off: .stale, on: 0)
+            try apply.deferredTasks.put(off: .stale, on: 0)
+            return []
         }
-        if try searchRecords() || events.search() || deriveRecords() || deriveScopes() {
-            return try apply.deferredTasks.put(off: .stale, on: 0)
+        let searches = SearchInputs(law.catalogue)
+        if try isSet(Counter.isFirstRunning) {
+            let tests = try derive(.search, searches) ? [] : judgeSearches()
+            if let tests {
+                try apply.deferredTasks.put(off: .stale, on: 0)
+                return tests
+            }
+            endFirstPass()
         }
-        if try apply.counters.value(Counter.notesChanges) != 0 {
+        guard try derive(.other, searches) else {
+            try end()
+            return []
+        }
+        // No such card is known, but a search entry that is known to be stale must not wait for the second pass.
+        if try events.hasAny(of: searches.types) { apply.counters.set(Counter.isFirstRunning, 1) }
+        try apply.deferredTasks.put(off: .stale, on: 0)
+        return []
+    }
+
+    /// Does one step of the first three stages. Returns false if they have no work.
+    private func derive(_ pass: DerivationPass, _ searches: SearchInputs) throws -> Bool {
+        if try searchRecords(pass, searches) { return true }
+        if let added = try events.search(for: records(pass), searchTypes: searches.types) {
+            try list(added, in: pass)
+            return true
+        }
+        return try deriveRecords(pass, searches) || deriveScopes(of: pass == .search ? searches.types : nil)
+    }
+
+    private func end() throws {
+        if try isSet(Counter.notesChanges) {
             apply.counters.set(CentreCounters.rulesSince, Int64(apply.leaderMilliseconds))
         }
-        for name in [Counter.isRunning, Counter.listed, Counter.done, Counter.notesChanges] {
+        for name in [Counter.isRunning, Counter.notesChanges, Counter.renewsSubjects] + PassCounters(.other).all {
             apply.counters.set(name, 0)
         }
-        if try records.hasAny(.judge) { try apply.deferredTasks.put(off: .staleFindings, on: 0) }
+        if try records(.other).hasAny(.judge) { try apply.deferredTasks.put(off: .staleFindings, on: 0) }
     }
 
-    private func count(_ name: String, _ more: Int) throws {
-        apply.counters.set(name, try apply.counters.value(name) + Int64(more))
+    /// Counts records that were added to a pass.
+    private func list(_ count: Int, in pass: DerivationPass, isJudged: Bool = true) throws {
+        let name = PassCounters(pass).listed
+        let work = pass == .search && isJudged ? 2 * count : count
+        apply.counters.set(name, try apply.counters.value(name) + Int64(work))
     }
 
-    private func searchRecords() throws -> Bool {
-        let position = try apply.counters.value(Counter.search)
+    private func searchRecords(_ pass: DerivationPass, _ searches: SearchInputs) throws -> Bool {
+        let name = PassCounters(pass).position
+        let position = try apply.counters.value(name)
         guard position > 0 else { return false }
-        let (found, next) = try records.search(from: position - 1, in: Array(law.tables.values))
-        try count(Counter.listed, found)
-        apply.counters.set(Counter.search, next.map { $0 + 1 } ?? 0)
+        let (found, next) = try records(pass)
+            .search(from: position - 1, in: Array(law.tables.values), searchKinds: searches.kinds)
+        try list(found, in: pass)
+        apply.counters.set(name, next.map { $0 + 1 } ?? 0)
         return true
     }
 
     // MARK: Records
 
-    private func deriveRecords() throws -> Bool {
-        let stale = try records.take(.derive, limit: Self.recordLimit)
+    private func deriveRecords(_ pass: DerivationPass, _ searches: SearchInputs) throws -> Bool {
+        let stale = try records(pass).take(
+            records(pass).hasAny(.derive) ? .derive : .dependent, limit: Self.recordLimit)
         guard !stale.isEmpty else { return false }
-        for record in stale { try derive(record) }
-        try count(Counter.done, stale.count)
-        try apply.noteDerived(stale.map(\.anchor), isLast: try !records.hasAny(.derive))
+        let work = RecordDerivation(apply: apply, renewsSubjects: try isSet(Counter.renewsSubjects))
+        for record in stale {
+            for other in try work.derive(record).sorted() {
+                // No card of the second pass changes a search entry.
+                let isFirst = try pass == .search && isCard(other, of: searches.kinds)
+                let own: DerivationPass = isFirst ? .search : .other
+                if try records(own).addDependent(other) { try list(1, in: own, isJudged: false) }
+            }
+        }
+        try PassCounters(pass).note(done: stale.count, at: apply.leaderMilliseconds, in: &apply.counters)
+        try apply.noteDerived(stale.map(\.anchor), isLast: try !records(pass).hasUnderived())
         return true
     }
 
-    private func derive(_ stale: StaleRecords.Record) throws {
-        let (anchor, reading) = (stale.anchor, apply.reading)
-        guard let stored = try reading.record(anchor) else { return try events.stage([], of: anchor, claimed: []) }
-        // The last step of a proceeding gives values to the opening card.
-        if law.openings.contains(stored.kind) { try apply.proceedings.deriveState(of: stored) }
-        // Rows by the former rules are better than rows without the person.
-        guard try !apply.unread.note(stored.documents, of: anchor),
-            let record = try reading.describe(stored, apply.preparer)
-        else {
-            let doubts = apply.preparer.describe(stored)?.doubts(by: store.blind, under: law.nation) ?? []
-            let tokens = apply.preparer.idTokens(of: stored.documents) + doubts
-            return try apply.indexing.learnNew(tokens, leadTo: UInt64(anchor))
-        }
-        // The judge would otherwise open the record again for the tests of other records.
-        apply.remember(record, stored)
-        let (former, subjects) = try findSubjects(of: record, anchor)
-        let hasOtherFacts = try FactRows(apply: apply).correct(record, stored, subjects: subjects)
-        if law.nation.detectsAllConflicts, stored.documents.count > 1 {
-            try FactRows(apply: apply)
-                .writeDiscrepancies(of: record, anchor: anchor, territory: stored.territory, previous: record)
-        }
-        try apply.indexing.learnNew(record.keys, leadTo: UInt64(anchor))
-        try apply.placing.noteNumbers(in: record)
-        try apply.judge.raiseNew(apply.judge.brokenByLaterRates(record), record, anchor)
-        var own = try apply.accounts.events(
-            of: record, anchor: anchor, number: stored.number, subjects: subjects, isNew: false)
-        for place in own.indices { own[place].scope = apply.sealed(own[place].scope) }
-        try events.stage(own, of: anchor, claimed: record.claims.map { apply.sealed($0.scope) })
-        // The index of one voter can have a term earlier than that of another. So the law tells whether keys differ.
-        guard stale.hasOtherKeys || hasOtherFacts || former != subjects else { return }
-        try listDependents(of: record, anchor, subjects: Set(former.values).union(subjects.values))
-        try apply.judge.noteTests(affectedBy: record, anchor: anchor, subjects: subjects, previous: record)
-    }
-
-    /// Returns the subjects of a record as they were, and as the present rules find them.
-    private func findSubjects(
-        of record: DescribedRecord, _ anchor: Int64
-    ) throws -> (former: [UInt16: SubjectNumber], present: [UInt16: SubjectNumber]) {
-        let event = record.isCancelled ? nil : record.event.map { Int64($0.number) } ?? SubjectRows.noEvent
-        var former: [UInt16: SubjectNumber] = [:]
-        let agreeing = try connection.rows(
-            """
-            SELECT slot, party.subject, core, event FROM party
-            LEFT JOIN subject ON subject.number = party.subject
-            LEFT JOIN link ON link.subject = party.subject AND link.record = party.record WHERE party.record = ?
-            """, anchor
-        ) { row in
-            let slot = UInt16(row.integer(0))
-            former[slot] = SubjectNumber(UInt64(row.integer(1)))
-            let core = record.parties.first { $0.slot == slot }?.stated?.core
-            return core?.bytes == row.bytes(2) && row.optionalInteger(3) == event ? slot : nil
-        }
-        if agreeing.count == former.count, agreeing.count == record.parties.count {
-            try apply.personLinker.noteDocumentNames(of: record, anchor: anchor)
-            return (former, former)
-        }
-        let cause = PersonLinker.Cause(anchor: anchor, at: LogAddress(packed: anchor), place: nil)
-        let subjects = try apply.personLinker.link(record, previous: record, by: cause)
-        try RestrictionPropagation(apply: apply).noteRelinked(anchor)
-        return (former, subjects)
-    }
-
-    /// Lists the records whose accounts or proceedings read a record that has changed.
-    private func listDependents(of record: DescribedRecord, _ anchor: Int64, subjects: Set<SubjectNumber>) throws {
-        var others = try apply.accounts.records(causedBy: record, anchor: anchor, previous: record, subjects: subjects)
-        for token in record.awaiting { others.formUnion(try apply.values(of: token).map { Int64($0) }) }
-        if let opening = try apply.proceedings.opening(namedBy: record) { others.insert(opening) }
-        others.remove(anchor)
-        try count(Counter.listed, others.count(where: records.add))
+    private func isCard(_ anchor: Int64, of kinds: Set<String>) throws -> Bool {
+        try connection.holds("SELECT 1 FROM record WHERE at = ? AND kind IN \(kinds.sqlList)", anchor)
     }
 
     // MARK: Scopes
 
-    private func deriveScopes() throws -> Bool {
-        guard try events.hasAny() else { return false }
+    /// - Parameter types: the registers to derive; nil for all.
+    private func deriveScopes(of types: Set<String>?) throws -> Bool {
+        guard try events.hasAny(of: types) else { return false }
         let changes = ChangedAccounts(connection: connection)
-        if try apply.counters.value(Counter.notesChanges) == 0 {
+        if try !isSet(Counter.notesChanges) {
             if try changes.deleteSome() { return true }
             apply.counters.set(Counter.notesChanges, 1)
         }
-        let scopes = try events.storeNext(limit: Self.scopeLimit)
+        let scopes = try events.storeNext(of: types, limit: Self.scopeLimit)
         let former = try scopes.map(entries)
         for scope in scopes { try apply.accounts.derive(scope) }
         for (scope, before) in zip(scopes, former) {
@@ -230,33 +255,42 @@ struct InPlaceDerivation: ApplyComponent {
 
     // MARK: Findings
 
+    /// Returns those tests of the next search cards whose findings suspend a card or appear beside an entry. Returns
+    /// nil if all cards of the first pass are judged.
+    private func judgeSearches() throws -> [PendingRuleChecks.Key]? {
+        let stale = try records(.search).take(.judge, limit: Self.recordLimit)
+        guard !stale.isEmpty else { return nil }
+        // Their tests can read registers that the second pass still changes.
+        for record in stale { try records(.other).add(record.anchor, to: .judge) }
+        try PassCounters(.search).note(done: stale.count, at: apply.leaderMilliseconds, in: &apply.counters)
+        return tests(of: stale) { $0.isShownBeside || $0.isContradiction }
+    }
+
     /// Returns the tests of the next records, which rest on the new accounts.
     func judge() throws -> [PendingRuleChecks.Key] {
         // The end of the accounts stores this task again.
         guard try !isRunning() else { return [] }
-        let stale = try records.take(.judge, limit: Self.recordLimit)
+        let stale = try records(.other).take(.judge, limit: Self.recordLimit)
         if stale.count == Self.recordLimit { try apply.deferredTasks.put(off: .staleFindings, on: 0) }
         let editions = law.catalogue.editions
-        let tests = Dictionary(grouping: editions.flatMap(\.nationalTests), by: \.kind)
         let comparedTypes = Set(editions.flatMap(\.likeness.accounts))
         let compared = Set(
             editions.flatMap(\.accountTypes).filter { comparedTypes.contains($0.code) }.flatMap(\.rules).map(\.kind))
-        var keys: [PendingRuleChecks.Key] = []
-        for record in stale {
-            guard let kind = record.kind else { continue }
-            if compared.contains(kind) { try apply.likenessReview.noteAgain(record.anchor) }
-            keys += (tests[kind] ?? []).map {
+        for record in stale where record.kind.map(compared.contains) == true {
+            try apply.likenessReview.noteAgain(record.anchor)
+        }
+        return tests(of: stale) { _ in true }
+    }
+
+    private func tests(
+        of stale: [StaleRecords.Record], where isIncluded: (NationalTest) -> Bool
+    ) -> [PendingRuleChecks.Key] {
+        let tests = Dictionary(grouping: law.catalogue.editions.flatMap(\.nationalTests).filter(isIncluded), by: \.kind)
+        return stale.flatMap { record in
+            (record.kind.flatMap { tests[$0] } ?? []).map {
                 PendingRuleChecks.Key(anchor: record.anchor, code: $0.code, path: $0.path)
             }
         }
-        return keys
-    }
-
-    /// Returns the progress in percent; nil if no derivation runs.
-    static func percent(_ connection: Connection) throws -> UInt64? {
-        var counters = CentreCounters(connection: connection)
-        guard try counters.value(Counter.isRunning) != 0 else { return nil }
-        return UInt64(try min(99, counters.value(Counter.done) * 100 / max(1, counters.value(Counter.listed))))
     }
 }
 
