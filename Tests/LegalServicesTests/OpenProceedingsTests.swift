@@ -153,7 +153,7 @@ struct OpenProceedingsTests {
         #expect(try await indices(next.lines(after: nil, codes: nil, lateOn: nil, limit: 2, after)) == [20_001, 2])
         #expect(after.reads() == 2)
 
-        // The group has raised its level meanwhile.
+        // The node was upgraded meanwhile.
         let raised = FakeCards([1: 5], rules: "2 esep 4")
         #expect(try await indices(next.lines(after: nil, codes: nil, lateOn: nil, limit: 2, raised)) == [1])
 

@@ -208,7 +208,7 @@ struct ReleaseRightTests {
         #expect(try Self.refusal(cards, question, senders: senders) == nil)
     }
 
-    /// A territory with an older program accepts the correction.
+    /// Stored cards can have such a correction.
     @Test func aQuestionThatAnOfficerHasCorrectedIsNotAnswered() throws {
         var cards = try Self.cards()
         let question = try cards.addExample("IX-1", on: Self.today)

@@ -214,7 +214,7 @@ struct ReopeningTests {
         #expect(digests.count == 1 && !digests.contains(nil))
     }
 
-    @Test func aStepOfAnEarlierLevelStaysDecided() throws {
+    @Test func aStoredStepWithoutADigestStaysDecided() throws {
         var matter = try Matter("EXRIGHT")
         let texts = [("right_ref", matter.opening), ("outcome", "GRANTED")]
         try matter.cards.add("IX-5", "former", sender: "centre", on: Self.today, texts: texts)

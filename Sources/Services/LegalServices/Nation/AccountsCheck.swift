@@ -49,7 +49,7 @@ package final class AccountsCheck: Sendable {
             let state: AccountsCheckView.State =
                 switch verification.obstacle {
                 case .cut: .cut
-                case .deriving: .deriving
+                case .deriving, .notMigrated: .deriving
                 case nil: verification.holds ? .agree : .differ
                 }
             found = AccountsCheckView(

@@ -5,7 +5,7 @@ package import NodeBase
 package import Records
 package import Replication
 package import Roles
-package import Storage
+import Storage
 package import StoreBase
 import TerritoryShard
 
@@ -33,8 +33,6 @@ package struct CentreCards: DocumentService {
     }
 
     package var judgingNode: StepJudgement.Node { .centre }
-
-    package var levelInForce: LevelInForce { store.levelInForce }
 
     package func now() -> UInt64 { SystemClock.wallMilliseconds }
 

@@ -80,13 +80,14 @@ package struct PersonOperations {
         let (position, term) = try await acts.leaderPosition()
         let freshness = try overview.freshness()
         let openLoads = store.lawInForce.current.senders.openLoads
-        let (percent, found, persons) = try inOneSnapshot { () throws(NodeError) in
+        let (percent, areSearchesStale, found, persons) = try inOneSnapshot { () throws(NodeError) in
             let percent = try derivedPercent()
+            let areSearchesStale = percent == nil ? false : try NodeError.translated(store.isDerivingSearches())
             let found = try NodeError.translated(store.subjects.search(query, limit: FoundPerson.maxShown))
             let persons = try NodeError.translated(
                 store.personalData.withoutOwnData(
                     withoutMistypedQueries(found.subjects), for: showsSearches ? query : nil))
-            return (percent, found, persons)
+            return (percent, areSearchesStale, found, persons)
         }
         // The journal names everybody who is shown.
         var shown = persons.flatMap { $0.person.members + $0.perhaps.shown.flatMap(\.members) }
@@ -103,6 +104,7 @@ package struct PersonOperations {
                 try describe(persons, conflicting: anchors, for: query, showsSearches: showsSearches)
             }
         }
+        answer.areSearchesDerived = percent != nil && !areSearchesStale
         answer.openLoads = openLoads
         answer.searchesLeftOut = UInt64(found.searchesLeftOut)
         answer.isPartlyCompared = found.isPartlyCompared || isPartial

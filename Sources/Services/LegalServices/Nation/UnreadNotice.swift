@@ -5,8 +5,8 @@ import NodeBase
 import Records
 import StoreBase
 
-/// Notices on printouts while some records are unreadable, refused or not yet loaded. Any of them can be about the
-/// person.
+/// Notices on printouts while some records are unreadable, refused, not yet loaded or not yet derived. Any of them can
+/// be about the person.
 enum UnreadNotice {
     /// Returns the notices, or nothing if the centre can read all records. Call this after the reads for the paper.
     ///
@@ -17,6 +17,23 @@ enum UnreadNotice {
         let loads = store.lawInForce.current.senders.openLoads
         return unread + logs + (loads.isEmpty ? [] : ["\(loading[language]): \(loads.abridged)."])
     }
+
+    /// Returns the notice if one of the requested registers was still being derived during a search.
+    ///
+    /// - Parameter types: codes of the registers; empty for all.
+    static func lines(
+        deriving found: PersonFindAnswer, types: [String], of catalogue: Catalogue, in language: Language
+    ) -> [String] {
+        guard found.derivedPercent != nil else { return [] }
+        let searches = catalogue.all(\.accountTypes, by: \.code).filter { $0.states.contains { $0.code == "WANTED" } }
+        let areSearchesOnly = !types.isEmpty && Set(types).isSubset(of: searches.map(\.code))
+        return areSearchesOnly && found.areSearchesDerived ? [] : [deriving[language]]
+    }
+
+    private static let deriving = Labels(
+        en: "INCOMPLETE: the centre is recomputing the registers, so entries can be missing. Ask again later.",
+        kk: "ТОЛЫҚ ЕМЕС: орталық есепке алуды қайта құрып жатыр, жазбалар болмауы мүмкін. Кейінірек қайта сұраңыз.",
+        ru: "НЕПОЛНО: центр заново формирует учёты, поэтому записи могут отсутствовать. Повторите запрос позже.")
 
     private static let loading = Labels(
         en: "INCOMPLETE: other entries about this person can be in legacy registers that are still being loaded",

@@ -109,9 +109,8 @@ package struct PersonalHolders {
         }
         for seat in seats {
             guard let report = overview.reports.report(of: seat.name, in: seat.territory) else { continue }
-            let isUntold = report.highestLevel < Level.fifth.number && report.backup?.succeededAt != nil
             let oldest = UInt64(clamping: NodeReportAnswer.milliseconds(report.oldestKeys) ?? 0)
-            backups.append((seat.name, isUntold ? nil : oldest))
+            backups.append((seat.name, report.hidesKeyBackups ? nil : oldest))
         }
         return backups.filter { $0.milliseconds != 0 }
     }

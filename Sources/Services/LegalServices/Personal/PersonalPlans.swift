@@ -96,11 +96,6 @@ struct PersonalPlans {
                 .invalid, "The list of unencrypted texts covers all records. Nothing was shown.",
                 remedy: "Give `clear_texts` alone.", field: "clear_texts")
         }
-        guard law.catalogue.level >= 5 else {
-            throw NodeError(
-                .refused, "Below level 5, new cards still have unencrypted free text. Nothing was shown.",
-                remedy: "Upgrade all nodes of the centre first.", field: "clear_texts")
-        }
         let part = try await PersonalTextSearch(store: store).findClear(after: try Self.place(of: request))
         try await acts.journal("personal.plan", [], at: position, terms: "clear texts", caller)
         var answer = PersonalPlanAnswer(

@@ -132,8 +132,8 @@ extension FoundProceeding {
         if let query = step.text(at: EnclosedQuery.field, of: kind) {
             return EnclosedQuery.problem(of: query, isOverruled: isOverruled, in: catalogue, today: today)
         }
-        // The officer attaches figures of their own. Earlier levels have no letter for that.
-        if isOverruled, catalogue.level >= 7 { return nil }
+        // The officer attaches figures of their own.
+        if isOverruled { return nil }
         do throws(AskedFigures.Gap) {
             _ = try AskedFigures(opening, in: catalogue, language: .en)
             return nil

@@ -190,7 +190,7 @@ package struct ConvictionCertificate {
         guard !types.isEmpty, found.derivedPercent == nil, named.derivedPercent == nil else {
             throw NodeError(
                 .refused, "The registers do not follow the rules for certificates yet. Nothing was shown.",
-                remedy: "Wait until `esep cluster status` shows level 4 and no registers that are derived again.")
+                remedy: "Wait until `esep cluster status` shows no registers that are derived again.")
         }
         func convictions(_ accounts: [SubjectAnswer.Account]) -> [SubjectAnswer.Account] {
             accounts.filter { account in

@@ -2,7 +2,7 @@ package import Law
 package import NodeBase
 package import Records
 import Roles
-package import Storage
+import Storage
 package import StoreBase
 import TerritoryShard
 
@@ -11,9 +11,6 @@ package protocol DocumentService: DraftStore, ProceedingStore {
     var drafters: DrafterPool { get }
     var forms: UnsentFormRows { get }
     var law: LawInForce { get }
-    /// The last known level of the centre's group. Check it before writing or sending anything that an older program
-    /// cannot read.
-    var levelInForce: LevelInForce { get }
     /// Access to the registration of steps, one after another.
     var steps: SerialAccess { get }
     /// Milliseconds since 1970 by this node's clock.

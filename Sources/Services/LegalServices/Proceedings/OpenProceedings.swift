@@ -37,8 +37,7 @@ package final class OpenProceedings: Sendable {
 
     /// Cards of a node.
     package protocol Cards {
-        /// Name of the rules by which the node reads cards. They change with the program and with the level of the
-        /// group, and then all cards are read again.
+        /// Name of the rules by which the node reads cards. When they change, all cards are read again.
         var proceedingRules: String { get }
         /// Codes of all proceedings that can have opening cards.
         var proceedingCodes: [String] { get }

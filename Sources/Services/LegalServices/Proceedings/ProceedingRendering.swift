@@ -49,7 +49,7 @@ package struct ProceedingRendering {
             line: line(found), law: state.proceeding.law, isClosed: state.isClosed, steps: steps,
             grounds: state.steps.isEmpty || state.isReopened ? grounds.map { ground($0, found) } : [],
             next: state.nextSteps(in: found.edition).map { next($0, found.edition) })
-        if found.edition.level >= 5 { answer.restsOn = found.basis.text }
+        answer.restsOn = found.basis.text
         if let validity = state.validity, !found.requesting.isEmpty || state.isReopened {
             answer.lastDay = validity.lastDay?.text
             answer.requestedDay = state.isClosed ? nil : validity.requested?.text

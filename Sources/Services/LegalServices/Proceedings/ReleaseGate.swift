@@ -173,6 +173,7 @@ package struct ReleaseGate {
                 answer = try await accounts(
                     query, found, verdict, of: person, types: types, language, caller, at: position)
                 unread = try UnreadNotice.lines(persons.store, refused: refused, in: language)
+                unread += UnreadNotice.lines(deriving: found, types: types, of: law.catalogue, in: language)
             }
             let lines = person.heading(in: language) + unread + [answer.text]
             answer.text = lines.filter { !$0.isEmpty }.joined(separator: "\n")

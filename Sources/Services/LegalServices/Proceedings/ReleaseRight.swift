@@ -152,7 +152,7 @@ struct ReleaseRight {
         return code?.labels ?? Labels(en: ground.code, kk: ground.code, ru: ground.code)
     }
 
-    /// Throws if somebody else than the asker has corrected the question. An older node accepts such a correction.
+    /// Throws if somebody else than the asker has corrected the question. Stored cards can have such a correction.
     private func requireOwnWords() throws(NodeError) {
         let question = found.opening.unrestricted
         let isChanged = question.documents.contains { document in

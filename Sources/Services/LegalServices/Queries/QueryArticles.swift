@@ -9,7 +9,7 @@ struct QueryArticles {
     static let part = "articles.part"
     static let unpaired = NodeError(
         .refused, "The centre has not yet stored each article with its part. Nothing was counted.",
-        remedy: "Repeat the query when the centre has recomputed its statistics at level 7.", field: part)
+        remedy: "Repeat the query when the centre has recomputed its statistics.", field: part)
 
     private let column: FactColumn
     private let articles: [QueryFilter.Choice]

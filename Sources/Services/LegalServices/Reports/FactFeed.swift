@@ -10,7 +10,7 @@ import Vault
 ///
 /// Page 0 has the tables and the meaning of their codes. Each other page has the cards of a part of a log. The
 /// transaction that writes a page also stores its digest. So a feed can be cut off at any place, and the next one sends
-/// only pages that are missing or differ. From level 6 on, the digest of a page with cards is a stamp (`FeedHistory`),
+/// only pages that are missing or differ. The digest of a page with cards is a stamp (`FeedHistory`),
 /// and only its changed lines are read and sent.
 package struct FactFeed {
     let store: CentreStore
@@ -127,21 +127,13 @@ package struct FactFeed {
             case .everything: break
             }
         }
-        var cards = try store.facts.cards(on: page)
+        let cards = try store.facts.cards(on: page)
         // A page without cards is nothing new for a database that does not have it.
         if cards.isEmpty, digest == nil { return nil }
-        if history == nil { cards = cards.mapValues(Self.numberedConsecutively) }
         let rows = copy(cards)
         let own = history?.stamp ?? FeedLayout.digest(of: rows)
         guard own != digest else { return nil }
         return Self.transaction(page, tables.map { $0.deletion(of: page) }.joined() + rows, digest: own)
-    }
-
-    /// Numbers lines as the previous release does, so that all members compute equal digests during an upgrade.
-    private static func numberedConsecutively(_ cards: [CentreFacts.Card]) -> [CentreFacts.Card] {
-        var cards = cards
-        for line in cards.indices { cards[line].line = line }
-        return cards
     }
 
     private static func transaction(_ page: Int64, _ statements: String, digest: String) -> Writing {

@@ -6,7 +6,7 @@ import Vault
 /// Parts of the feed that depend only on the editions.
 struct FeedLayout: Sendable {
     /// Increase this when a release writes other rows for equal cards. Databases then get all pages again.
-    private static func version(at level: Int) -> Int { level >= 7 ? 2 : 1 }
+    private static let version = 2
 
     let tables: [FeedTable]
     let clickHouse: ClickHouseTables
@@ -29,7 +29,7 @@ struct FeedLayout: Sendable {
             }
             return "\(table.layout) \(Set(slots).sorted())\n"
         }
-        rowDigest = Self.digest(of: "\(Self.version(at: Int(catalogue.level)))\n" + layouts.joined())
+        rowDigest = Self.digest(of: "\(Self.version)\n" + layouts.joined())
     }
 
     static func digest(of text: String) -> String { Hex.encode(Digest.of(Array(text.utf8)).bytes.prefix(16)) }

@@ -66,7 +66,6 @@ struct FeedTable {
 
     /// Returns the form of a text that forms show or link cards by; nil for any other.
     private func form(ofText column: FactColumn, in catalogue: Catalogue) -> FeedForm? {
-        guard catalogue.level >= 7 else { return nil }
         if column.hasWrittenNumber { return column.name.hasSuffix("case_no") && !isNameless ? .card : nil }
         let isShown = catalogue.editions.contains { edition in
             edition.kind(kind).map { edition.shows(column, of: $0) } ?? false

@@ -51,7 +51,7 @@ extension FiledReport.Figure {
 }
 
 extension FiledReport {
-    /// Returns the digests that differ from those of the present figures. An act of an earlier level has none.
+    /// Returns the digests that differ from those of the present figures. A stored act can have none.
     func changedParts(in present: [ReportRunAnswer.Part]) -> [Figure] {
         let placed = figures.filter { $0.cut != nil && !$0.isOfSection }
         guard !placed.isEmpty else { return [] }

@@ -388,7 +388,7 @@ package struct ReportOperations {
                 "\(key) is not published: \(broken.code) \(broken.indicator) \(broken.territory), \(broken.message).",
                 remedy: "See `esep report run \(key) --period \(text)`.", field: "form")
         }
-        // An act of an earlier level has no digests. The same figures then need no note, so this act has none either.
+        // A stored act can lack digests. The same figures then need no note, so this act has none either.
         let newest = law.current.placed.revisions(form: key, period: answer.period).last?.report
         let isRepeat = note.isEmpty && newest.map { !$0.figures.contains { $0.cut != nil } } ?? false
         var digests = isRepeat ? [] : FiledReport.Figure.digests(of: answer.parts)
@@ -423,11 +423,7 @@ package struct ReportOperations {
         if let lacks = form.lacks, form.indicators.isEmpty {
             throw NodeError(
                 .refused, "Form \(form.key) cannot be counted: \(lacks.en).",
-                remedy: """
-                    Upgrade all nodes of the centre. `esep cluster status` shows which nodes hold the level. \
-                    `esep report list` shows the forms that run.
-                    """,
-                field: "form")
+                remedy: "`esep report list` shows the forms that run.", field: "form")
         }
         if let indicator = question.indicator {
             form.indicators.removeAll { $0.code != indicator }

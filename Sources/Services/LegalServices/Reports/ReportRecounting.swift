@@ -124,17 +124,10 @@ struct ReportRecounting {
 
     private func error(_ refusal: PastCount.Refusal) -> NodeError {
         switch refusal {
-        case .noHistory:
-            NodeError(
-                .refused, "The centre keeps earlier facts only from level 5 on. Nothing was counted.",
-                remedy: "Upgrade all nodes of the centre.", field: "at")
         case .tooOld(let oldest):
             NodeError(
                 .refused,
-                """
-                Position \(position) is before the raise to level 5, or before new rules last changed stored facts. \
-                Nothing was counted.
-                """,
+                "Position \(position) is before new rules last changed stored facts. Nothing was counted.",
                 remedy: "Give position \(oldest) or a later one. The act of a filed form keeps its figures.",
                 field: "at")
         case .future(let newest):

@@ -9,7 +9,7 @@ struct StatedCoverage {
     /// Days that the loads of each territory cover, ascending by their first days.
     private let loaded: [String: [Range<Day>]]
     private let today: Day
-    /// True while a register from below level 6 is open. Stored cards are then the only evidence of its periods.
+    /// True while a legacy register without a stated load is open. Only stored cards then show its periods.
     let infersFromCards: Bool
 
     init(frontiers: [CountPosition.Frontier], loads: [ClosedLoad], today: Day, infersFromCards: Bool = false) {
