@@ -22,14 +22,6 @@ struct ListPagesTests {
         #expect(cells.count { $0 == "=1+1" } == 2)
     }
 
-    @Test func aFilterThatAnEarlierReleaseIgnoresIsAnError() {
-        for name in ["territory", "after"] {
-            #expect(throws: ProblemAnswer.self) {
-                try ListPage(Self.entries, cursor: nil, total: nil, of: .listAccounts, query: [name: "1"])
-            }
-        }
-    }
-
     @Test func theNextPageRepeatsTheFilterAndTheReasons() async throws {
         let session = NationSession(node: PreparedNode([.listAccounts: Self.entries]), language: .en, login: "pages")
         let form = ["basis": "case 1", "purpose": "check", "state": "WANTED", "limit": "1"]

@@ -37,7 +37,6 @@ struct OfficerPagesTests {
         #expect(try await !session.open("officers").html.contains("<form"))
     }
 
-    /// A node of an earlier release would store it where a second operator reads it.
     @Test func thePasswordIsSentOnlyIfTheNodeAsksForItAndIsOnNoPage() async throws {
         let problem = ProblemAnswer.invalid("This change needs your password.", field: "password")
         let node = PreparedNode([.listOfficers: .values([Self.officer])], refusing: [.changeOfficer: problem])

@@ -100,7 +100,6 @@ struct PairPagesTests {
         for _ in 1...2 { #expect(try await session.reply(Self.compare, form: sent) == .redirect("/en/approvals/7")) }
     }
 
-    /// A leader of an earlier release ignores the numbers, and lists the pairs that wait.
     @Test(arguments: ["17, 999", "17", "17, x", ""])
     func otherPersonsThanTheNamedOnesAreNeverCompared(subjects: String) async throws {
         let session = NationSession(

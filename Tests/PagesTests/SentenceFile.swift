@@ -36,15 +36,10 @@ struct SentenceFile {
         }
     }
 
-    /// Returns the file with the new English sentences. The earlier ones stay, because nodes of earlier releases send
-    /// them.
+    /// Returns the file with the new English sentences.
     func mended() -> String {
         let new = Dictionary(uniqueKeysWithValues: reworded().map { ($0.entry.english, $0.new) })
-        let groups = entries.map { entry in
-            let texts = [entry.kk, entry.ru]
-            guard let english = new[entry.english] ?? nil else { return [entry.english] + texts + entry.former }
-            return [english] + texts + [entry.english] + entry.former
-        }
+        let groups = entries.map { [(new[$0.english] ?? nil) ?? $0.english, $0.kk, $0.ru] }
         return groups.map { $0.joined(separator: "\n") }.joined(separator: "\n\n") + "\n"
     }
 

@@ -19,7 +19,7 @@ struct SitePagesTests {
                 TerritoryAnswer(
                     territory: "KZ-62", node: "kz-62-1", state: "away", frontier: 100, backlog: 1204,
                     lastContactSeconds: 3 * 86_400, report: report),
-            ], level: 3, derivedPercent: 27))
+            ], level: 8))
     private static var report: NodeReportAnswer {
         var report = NodeReportAnswer(at: "2026-12-19T18:00:00.000Z", release: "esep 3.9.9", highestLevel: 3)
         report.diskFreeBytes = 700_000_000
@@ -49,7 +49,6 @@ struct SitePagesTests {
         let html = try await Cluster().show(try .ofOperator(language, "cluster", answers: Self.answers)).html
         let reported = [
             "esep 3.9.9", "<span class=\"remark warn\">700 \(language == .en ? "MB" : "МБ")</span>", "18.12.2026 23:00",
-            " 27 %",
         ]
         for text in texts + ["20.12.2026 23:00"] + reported { #expect(html.contains(text), "\(text)") }
         let lost = try #require(html.firstRange(of: "<th scope=\"row\">centre-3")).lowerBound
@@ -58,6 +57,29 @@ struct SitePagesTests {
         let away = try #require(html.firstRange(of: "/cluster/KZ-62")).lowerBound
         let connected = try #require(html.firstRange(of: "/cluster/KZ-39")).lowerBound
         #expect(away < connected)
+    }
+
+    @Test(arguments: [
+        (
+            Language.en,
+            ["search registers: 27 %. Time left: ≈ 4 min", "“Not wanted”", "0 %. Time left: not known yet."]
+        ),
+        (.kk, ["Іздеу есептері қайта құрылып жатыр: 27 %", "≈ 4 ", "әзірге белгісіз", "анықтамалар берілмейді"]),
+        (.ru, ["Розыскные учёты формируются заново: 27 %", "≈ 4 ", "пока неизвестно", "справки не выдаются"]),
+    ])
+    func theClusterShowsEachPassOfADerivation(language: Language, texts: [String]) async throws {
+        var centre = CentreStatusAnswer(leader: "centre-1", term: 3, members: [], territories: [], level: 8)
+        func page() async throws -> String {
+            let answers = Self.answers.merging([.showStatus: ClusterStatusAnswer.centre(centre).json]) { $1 }
+            return try await Cluster().show(try .ofOperator(language, "cluster", answers: answers)).html
+        }
+        #expect(try await !page().contains(texts[0]))
+        centre.derivationPasses = [
+            DerivationPassAnswer(pass: .search, percent: 27, remainingSeconds: 250),
+            DerivationPassAnswer(pass: .other, percent: 0, remainingSeconds: nil),
+        ]
+        let html = try await page()
+        for text in texts { #expect(html.contains(text), "\(text)") }
     }
 
     @Test(arguments: [(Language.en, "Pending entries"), (.kk, "Күтіп тұрған жазбалар"), (.ru, "Ожидают отправки")])

@@ -49,8 +49,6 @@ struct TranslationTests {
         let mended = Translations(text: file.mended())
         #expect(SentenceFile(mended, code: code).reworded().isEmpty)
         #expect(mended.text(code[0], in: .kk) == "kk KZ-75 7. kk.")
-        #expect(
-            mended.text("Record \("7") is gone from \("KZ-75").", in: .ru) == "ru 7 KZ-75.", "as nodes had it before")
         let removed = SentenceFile(Translations(text: text), code: ["Try again.", "Give a number."])
         #expect(removed.reworded().map(\.new) == [nil])
     }
@@ -59,10 +57,7 @@ struct TranslationTests {
         var known: Set<String> = []
         for entry in translations.entries {
             func gaps(_ line: String) -> Set<String> { Set(SentenceFile.sentence(line).values.map(\.text)) }
-            for english in [entry.english] + entry.former {
-                #expect(known.insert(SentenceFile.key(english)).inserted, "\(english) is there twice")
-                #expect(gaps(english) == gaps(entry.english), "\(english)")
-            }
+            #expect(known.insert(SentenceFile.key(entry.english)).inserted, "\(entry.english) is there twice")
             for text in [entry.kk, entry.ru] {
                 #expect(gaps(text).isSubset(of: gaps(entry.english)), "\(text)")
                 #expect(
@@ -92,10 +87,10 @@ struct TranslationTests {
         let received = try ProblemAnswer(bytes: problem.bytes)
         #expect(received == problem && translations.text(received.detail, in: .ru) == russian)
         #expect(translations.text(received.remedy, in: .ru) == russian)
-        #expect(try JSONReader.read(problem.bytes)["detail"] == .string(english.text), "released programs read this")
+        #expect(try JSONReader.read(problem.bytes)["detail"] == .string(english.text), "clients read this")
     }
 
-    /// States of nodes, and problems from earlier releases, come as plain text.
+    /// States of nodes come as plain text.
     private static let plain: [(english: String, russian: String)] = [
         (
             """

@@ -149,7 +149,7 @@ extension Asking {
         _ operation: Contract.Operation, query: [String: String], body: JSONValue?
     ) async throws(ProblemAnswer) -> ListPage {
         let json = try await ask(operation, names: [:], query: query, body: body)
-        return try ListPage(json, cursor: nil, total: nil, of: operation, query: query)
+        return ListPage(json, cursor: nil, total: nil)
     }
 
     /// Asks for an answer of one type.

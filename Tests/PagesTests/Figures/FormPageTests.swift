@@ -125,7 +125,7 @@ struct FormPageTests {
         #expect(sheet.text.contains("<p class=\"room\">Signature:</p><p class=\"room\">Date:</p>"))
     }
 
-    @Test func theTrendOfAFormHasTheChosenYearsAndItsReleasedAddress() async throws {
+    @Test func theTrendOfAFormHasTheChosenYears() async throws {
         let node = CountedNode(edition: try Self.edition.get(), counts: [200])
         let usual = try await page(node, .en)
         #expect(usual.contains("<details><summary>Data table") && !usual.contains(">2024</th>"))
@@ -141,8 +141,6 @@ struct FormPageTests {
         let december = try #require(ReportPeriod("2026-12"))
         let longest = Trend.first(of: december, years: Trend.spans.last)
         #expect(ReportSeries(longest.text + "..2026-12")?.periods.count == 120)
-        let old = node.visit(.en, names: ["form": "1M.02"], query: ["years": "3"])
-        #expect(try await FormChoice().show(old) == .redirect("/en/forms/1-M/2026-11?figure=1M.02&years=3"))
     }
 
     @Test func theFirstMonthsOfAYearAreAmongThePeriods() async throws {

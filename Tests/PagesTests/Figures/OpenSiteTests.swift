@@ -70,7 +70,7 @@ struct OpenSiteTests {
         #expect(try await stamp(at: 41, after: 60_000) == first)
         #expect(try await stamp(at: 42) != first)
         #expect(try await stamp(at: 41, after: 86_400_000) != first)
-        #expect(try await stamp(at: nil) == nil, "an earlier release tells no position")
+        #expect(try await stamp(at: nil) == nil)
     }
 
     @Test func aFormThatCannotBeCountedDoesNotStopTheOthers() async throws {

@@ -9,8 +9,7 @@ struct RecountPageTests {
     /// Node that adds a position to each filing, and a difference to answers about that position.
     private struct RecountingNode: Asking {
         let counted: CountedNode
-        /// Nil for a node of an earlier release.
-        var recount: ReportRecount?
+        let recount: ReportRecount
 
         func ask(
             _ operation: Contract.Operation, names: [String: String], query: [String: String], body: JSONValue?
@@ -37,7 +36,7 @@ struct RecountPageTests {
             number: "2026/00000123", kind: "CR-1", territory: "KZ-39", cause: .arrived, indicators: ["1M.01"])
         var recount = ReportRecount(presentPosition: 99, changes: [change], cards: [card], totalCards: 2)
         (recount.revision, recount.destructions) = (1, 1)
-        var node = RecountingNode(
+        let node = RecountingNode(
             counted: CountedNode(edition: try FormPageTests.edition.get(), counts: [200]), recount: recount)
         #expect(try await page(node, [:]).contains("forms/1-M/2026-11?at=77\">Compare with order No. 112-ө"))
         let again = try await page(node, ["at": "77"])
@@ -47,8 +46,5 @@ struct RecountPageTests {
         ] {
             #expect(again.contains(text), "\(text) is missing")
         }
-        node.recount = nil
-        let older = node
-        await #expect(throws: ProblemAnswer.self) { try await page(older, ["at": "77"]) }
     }
 }

@@ -3,8 +3,8 @@ package import Law
 
 /// Turns the texts of a form into the members of a document.
 ///
-/// Texts stay as they were typed, because the node reads every common spelling. Codes, settlements and days get the
-/// form that the pages of earlier releases sent, so that a card sent again is the same document.
+/// Texts stay as they were typed, because the node reads every common spelling. Codes, settlements and days get one
+/// fixed form, so that a card sent again is the same document.
 package struct CardDocument {
     package let kind: CardKind
     package let edition: Edition

@@ -190,7 +190,7 @@ extension CardForm {
         let isArea = control.field.isLongText || value.contains(where: \.isNewline)
         if isArea, case .text(let limit) = control.field.type {
             let language = control.field.textLanguage ?? visit.language
-            let most: HTML = edition.countsLetters ? "data-letters=\"\(limit)\"" : "data-bytes=\"\(limit)\""
+            let most: HTML = "data-letters=\"\(limit)\""
             let area: HTML = "<textarea \(control.attributes) lang=\"\(language.rawValue)\" \(most)"
             let left: HTML = " data-left=\"\(visit(Self.lettersLeft))\">"
             // The first line end after the tag is not part of the text.

@@ -70,17 +70,14 @@ struct FormChoice: Page {
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         let key = visit.name("form")
-        // The released address of a trend names only a figure.
-        let found = visit.catalogue.find(on: visit.today) { edition in
-            edition.form(key) ?? edition.forms.first { $0.indicators.contains { $0.code == key } }
-        }
+        let found = visit.catalogue.find(on: visit.today) { $0.form(key) }
         guard let form = found else {
             throw .noSuchPage(visit)
         }
         let chosen = ReportPeriod(visit.query["period"] ?? "") ?? FormPeriods.ended(form, on: visit.today)
         let address = FormAddress(
             form: form.key, period: chosen.text, territory: visit.query["territory"],
-            figure: form.indicators.first { $0.code == key }?.code ?? visit.query["figure"],
+            figure: visit.query["figure"],
             order: visit.query["order"],
             years: visit.query["years"])
         return .redirect(address.link(visit))

@@ -17,11 +17,8 @@ struct RecountView {
         query["territory"] = territory
         query["indicator"] = visit.query["figure"].flatMap { $0.isEmpty ? nil : $0 }
         let report: ReportRunAnswer = try await visit.node.ask(.runReport, names: ["form": form], query: query)
-        // A node of an earlier release ignores the position, and would show today's figures as the earlier ones.
         guard let recount = report.recount else {
-            throw .invalid(
-                "The centre cannot count at an earlier position.", remedy: "Upgrade all nodes of the centre.",
-                field: "at")
+            throw .invalid("The centre cannot count at an earlier position.", field: "at")
         }
         self.visit = visit
         self.period = period

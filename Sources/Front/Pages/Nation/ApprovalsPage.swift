@@ -14,7 +14,7 @@ struct ApprovalsPage: Page {
         problem.code == waits ? .redirect(address(problem.approval, visit)) : nil
     }
 
-    /// - Parameter number: nil from a leader of an earlier release. The desk lists the request, too.
+    /// - Parameter number: nil for the desk, which lists all requests.
     static func address(_ number: UInt64?, _ visit: Visit) -> String {
         visit.link(number.map { "approvals/\($0)" } ?? "")
     }

@@ -56,8 +56,7 @@ enum OfficerForm {
 
     // MARK: Sending
 
-    /// Sends the change. The password goes along only if the node asks for it: a node of an earlier release would store
-    /// it where the second operator reads it.
+    /// Sends the change. The password goes along only if the node asks for it, because most changes need none.
     static func send(_ visit: Visit) async throws(ProblemAnswer) -> OfficerSecretsAnswer {
         var request = try request(visit)
         do throws(ProblemAnswer) {

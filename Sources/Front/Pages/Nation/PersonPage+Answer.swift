@@ -30,7 +30,7 @@ extension PersonPage {
         let cut: HTML = found.isCut ? "<p class=\"remark warn\">\(others)</p>" : ""
         if found.subjects.isEmpty {
             let nobody: HTML = "<div class=\"panel\"><h2>\(visit(Self.nobody))</h2></div>"
-            let isComplete = WantedAnswer(found).isComplete && found.conflicts.isEmpty
+            let isComplete = WantedAnswer(found).isComplete && found.conflicts.isEmpty && found.derivedPercent == nil
             return "\(cut)\(nobody, if: isComplete)\(freshness)"
         }
         if found.subjects.count == 1 { return "\(cut)\(SubjectView(found.subjects[0], kept, form).html)\(freshness)" }

@@ -25,7 +25,7 @@ struct ResourcesPage: Page {
             }
             return .redirect(visit.link(path))
         } catch {
-            if error.approval != nil { return .redirect(visit.link("approvals")) }
+            if error.approval != nil { return .redirect(ApprovalsPage.address(error.approval, visit)) }
             let form = AuditedReadForm(visit: visit, problems: [AuditedReadProblem(error, visit)])
             return .page(title: visit(Self.name), try await page(form), status: error.status)
         }

@@ -20,8 +20,8 @@ struct SubjectComparison {
         let numbers = subjects.map(String.init)
         let query = reasons.merging(["subjects": numbers.joined(separator: ",")]) { $1 }
         let found = SubjectComparison(pairs: try await visit.node.list(.listConflicts, query: query))
-        // A leader of an earlier release answers with all pairs that wait.
-        guard Set(found.sides.map(\.subject)) == Set(numbers) else { throw ActRows.missing("", oldLeader) }
+        // An official must never decide about other persons than the named ones.
+        guard Set(found.sides.map(\.subject)) == Set(numbers) else { throw ActRows.missing("", otherPersons) }
         return found
     }
 
@@ -96,8 +96,8 @@ struct SubjectComparison {
         en: "If they are one person, the wanted notice applies to both.",
         kk: "Егер бұл бір адам болса, іздеу екіншісіне де қатысты болады.",
         ru: "Если это одно лицо, розыск распространится и на второго.")
-    private static let oldLeader = Labels(
-        en: "The centre can compare persons only after its upgrade is finalised.",
-        kk: "Орталық адамдарды жаңартылып болған соң ғана салыстыра алады.",
-        ru: "Центр сможет сравнить лиц только после окончания обновления.")
+    private static let otherPersons = Labels(
+        en: "These persons cannot be compared. Search for them again.",
+        kk: "Бұл адамдарды салыстыру мүмкін емес. Оларды қайта іздеңіз.",
+        ru: "Этих лиц нельзя сравнить. Найдите их заново.")
 }

@@ -51,10 +51,7 @@ struct SubjectView {
 
     /// Pairs of subjects that decisions have joined, each with the way to separate them again.
     private var linked: HTML {
-        // An older centre names no pairs.
-        let pairs =
-            subject.bonds.isEmpty ? subject.linked.map { SubjectPair(subject.subject, $0) } : subject.bonds
-        let parts: [HTML] = pairs.map { pair in
+        let parts: [HTML] = subject.bonds.map { pair in
             let compare = ComparePage.button(subjects: [pair.first, pair.second], kept, visit)
             return "<p>\(visit(Self.joined)) \(pair.first), \(pair.second).</p>\(compare)"
         }

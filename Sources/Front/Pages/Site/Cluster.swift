@@ -77,7 +77,7 @@ struct Cluster: Page {
             <section class="panel"><h2>\(visit(CommonWords.centre))</h2>
             <div class="known"><p\(" class=\"warn\"", if: spare <= 0)><b>\(visit(verdict))</b> \
             \(visit(Self.connected)) \(live) / \(voters).</p></div>\
-            \(AuditedReadWords(visit).derivation(centre.derivedPercent))\(table)
+            \(DerivationPasses(passes: centre.derivationPasses, visit: visit).html)\(table)
             <p class="note"><a href="\(visit.link("cluster/members"))">\(visit(ClusterMembers.title))</a></p></section>
             """
     }

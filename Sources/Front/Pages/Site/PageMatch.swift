@@ -11,7 +11,7 @@ package struct PageMatch: Sendable {
     /// - Parameter segments: decoded parts of the path between slashes.
     package static func find(_ segments: [String], in pages: [any Page] = Site.pages) -> PageMatch? {
         var best: (match: PageMatch, fixed: Int)?
-        for page in pages + MovedAddress.all {
+        for page in pages {
             let template = page.path.split(separator: "/").map(String.init)
             guard let names = names(template[...], segments[...]) else { continue }
             let fixed = template.count { !$0.hasPrefix("{") }

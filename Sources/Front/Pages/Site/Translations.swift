@@ -3,8 +3,7 @@ package import Law
 
 /// Kazakh and Russian texts for the sentences of the nodes, which are in English: refusals, warnings and states.
 ///
-/// Each group of lines in `sentences.txt` has an English template, its Kazakh and its Russian text. Further lines are
-/// earlier wordings of the English one, which nodes of earlier releases still send.
+/// Each group of lines in `sentences.txt` has an English template, its Kazakh and its Russian text.
 package struct Translations: Sendable {
     package static let shared = Translations(text: PageFile.text("sentences.txt"))
 
@@ -12,7 +11,6 @@ package struct Translations: Sendable {
         var english: String
         var kk: String
         var ru: String
-        var former: [String]
     }
 
     /// English template, as its words and the numbers of the gaps between them.
@@ -31,16 +29,13 @@ package struct Translations: Sendable {
     init(text: String) {
         entries = text.split(separator: "\n\n").compactMap { group in
             let lines = group.split(separator: "\n").map(String.init)
-            guard lines.count >= 3 else { return nil }
-            return Entry(english: lines[0], kk: lines[1], ru: lines[2], former: Array(lines[3...]))
+            guard lines.count == 3 else { return nil }
+            return Entry(english: lines[0], kk: lines[1], ru: lines[2])
         }
         let numbers = (1...9).map { Sentence("\($0)") }
-        let all = entries.enumerated().flatMap { place, entry in
-            ([entry.english] + entry.former).map { line in
-                let template = Sentence(template: line, values: numbers)
-                return Wording(
-                    words: template.words, numbers: template.values.compactMap { Int($0.text) }, entry: place)
-            }
+        let all = entries.enumerated().map { place, entry in
+            let template = Sentence(template: entry.english, values: numbers)
+            return Wording(words: template.words, numbers: template.values.compactMap { Int($0.text) }, entry: place)
         }
         wordings = Dictionary(all.map { (Self.key($0.words), $0) }) { first, _ in first }
         patterns = all.filter { !$0.numbers.isEmpty }.sorted { Self.key($0.words).count > Self.key($1.words).count }
@@ -99,7 +94,7 @@ package struct Translations: Sendable {
         Sentence(text(value, in: language) ?? value.text)
     }
 
-    /// Finds the template of a text that came without one: the state of a node, or a problem from an earlier release.
+    /// Finds the template of a text that came without one, such as the state of a node.
     private func recognized(_ part: Sentence) -> (Wording, [Sentence])? {
         // The text can quote everything that somebody has typed.
         guard part.values.isEmpty, part.words[0].utf8.count <= 4_000 else { return nil }

@@ -32,7 +32,7 @@ package struct OpenSite: Sendable {
     private let catalogue: Catalogue
     private let now: UInt64
 
-    /// Earlier releases listed the hidden counts in this file, and their programs still read it.
+    /// List of hidden counts, for the programs of the site's readers. It is empty, because counts are rounded.
     private static let hiddenFile = File(path: "hidden.json", bytes: Array("[]".utf8))
 
     /// Asks for the figures and writes all pages.
@@ -122,13 +122,6 @@ package struct OpenSite: Sendable {
     private func placed(asksForms: Bool) async throws(ProblemAnswer) -> [(String, [ReportPeriod])] {
         guard asksForms else { return [] }
         let forms: [ReportFormAnswer] = try await node.list(.listReports)
-        // Such a node would also send the true counts of persons.
-        guard forms.allSatisfy({ $0.placed != nil }) else {
-            throw ProblemAnswer(
-                code: "refused", status: 422, title: "The rules do not allow this.",
-                detail: "The node runs an earlier release, which does not round figures. No form was written.",
-                remedy: "Upgrade the nodes of the centre, and repeat the command.")
-        }
         return forms.map { form in
             let periods = (form.placed ?? []).compactMap { ReportPeriod($0) }
             return (form.form, periods.sorted { ($1.lastDay, $1.firstDay) < ($0.lastDay, $0.firstDay) })
