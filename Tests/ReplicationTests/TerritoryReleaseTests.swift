@@ -9,7 +9,7 @@ import Wire
 
 @testable import Replication
 
-/// What the centre says and does about programs of another major version.
+/// Refusals and warnings of the centre about programs of another major version.
 struct TerritoryReleaseTests {
     private static func greeting(_ level: UInt32) -> Greeting {
         Greeting(version: 1, cluster: [], software: "esep \(level).0.0", level: Level(number: level))

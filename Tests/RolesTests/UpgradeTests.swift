@@ -6,7 +6,7 @@ import Roles
 import Testing
 import Wire
 
-/// Who may lead after an upgrade, and the drain before it.
+/// Leadership after an upgrade, and the drain before it.
 struct UpgradeTests {
     private let access = AccessEntry(officer: "root", action: "person.link", subjects: [], position: 1, block: nil)
 

@@ -81,8 +81,8 @@ package final class GroupMessages: Sendable {
         // The release of a node outside the group does not count.
         if greeting.isOfLaterGroup, !node.published.isRetired(peer), !node.isUnknown(peer) {
             stopping.fail(
-                "The centre was upgraded to \(greeting.software), and this node runs \(Release.software). It stops, and "
-                    + "nothing was lost. Install \(greeting.software), then start the node again.")
+                "The centre was upgraded to \(greeting.software), and this node runs \(Release.software). It stops, "
+                    + "and nothing was lost. Install \(greeting.software), then start the node again.")
         }
         return greeting.refusalOfMember(release: Release.software)
     }

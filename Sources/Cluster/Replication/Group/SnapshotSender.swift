@@ -51,7 +51,7 @@ package final class SnapshotSender: Sendable {
     }
 
     /// Records that a follower needs a snapshot. The next `tick` acts on it.
-    func needed(by replica: ReplicaID) { offers.withLock { $0.needed(by: replica) } }
+    package func needed(by replica: ReplicaID) { offers.withLock { $0.needed(by: replica) } }
 
     /// Returns true if this follower needs a snapshot or is receiving one.
     func serves(_ replica: ReplicaID) -> Bool { offers.withLock { $0.serves(replica) } }
