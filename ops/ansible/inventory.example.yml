@@ -3,7 +3,7 @@
 # ops/docs/operating/install.md describes the rest.
 all:
   vars:
-    esep_package: /srv/esep/esep_7.0.0_amd64.deb
+    esep_package: /srv/esep/esep_8.0.0_amd64.deb
     esep_saved: /media/safe/esep
     esep_backup_key: /srv/esep/backup.pub
     esep_backup_to: /mnt/backups/esep

@@ -111,8 +111,7 @@
       delay: 3
       changed_when: false
 
-    # `add` is for spare learners, and for releases 4 and 5, whose `promote` adds no node.
-    # Release 4 refuses a list with a node that has its role already.
+    # `add` also admits the spare learners, which get no vote.
     - name: Add the nodes and give them a vote
       vars:
         done: >-

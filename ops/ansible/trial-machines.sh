@@ -29,6 +29,8 @@ BatchMode yes
 ControlMaster auto
 ControlPath /run/ssh-%h
 ControlPersist 60
+# Ends a shared connection after the link to its machine was cut.
+ServerAliveInterval 10
 END
 }
 

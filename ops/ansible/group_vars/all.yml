@@ -11,6 +11,8 @@ node_host: "{{ '[' ~ esep_address ~ ']' if ':' in esep_address else esep_address
 node_listen: "{{ node_host }}:{{ esep_port | default(7510) }}"
 node_http: "{{ node_host }}:{{ esep_https_port | default(443) }}"
 node_package: /var/cache/esep.deb
+# Holds the time at which upgrade.yml stopped the centre, so that a continued run reports the whole downtime.
+node_stopped_at: /var/cache/esep.stopped
 # Seconds for which a task waits for the other voters.
 node_patience: "{{ esep_patience | default(600) | int }}"
 
@@ -35,9 +37,7 @@ keeps_names: "{{ running_names | length > 0 and not new_common_names }}"
 centre_names: >-
   {{ (running_names + esep_names | default([]) | select('search', permitted_name) | list) | unique
      if keeps_names | bool else inventory_names }}
-# The hold of an upgrade stays until the next upgrade moves it.
 site_options: >-
   {{ '--http-name ' ~ centre_names | join(' --http-name ') if 'centre' in group_names
      else '--http-cert ' ~ node_files ~ '.pem --http-key ' ~ node_files ~ '.pem' }}
   {{ esep_options | default('') }}
-  {{ options | regex_findall('--highest-level[ =][0-9]+') | reject('in', esep_options | default('')) | join(' ') }}

@@ -6,6 +6,12 @@
     fail_msg: "{{ inventory_hostname }}: the machine at {{ esep_address }} has no node. Run site.yml first."
     quiet: true
 
+- name: Refuse an option that would stop the new program
+  ansible.builtin.assert:
+    that: "'--highest-level' not in esep_options | default('')"
+    fail_msg: "{{ inventory_hostname }} was not changed. Remove --highest-level from esep_options in the inventory."
+    quiet: true
+
 - name: Copy
   ansible.builtin.import_tasks: copy-package.yml
 

@@ -3,13 +3,10 @@
 - name: Prepare the stop of a voter
   when: is_running and 'centre' in group_names and voter_names | length > 2
   block:
-    # The installed program can be too old for --wait.
     - name: Wait until the centre can do without the node
-      ansible.builtin.command: esep cluster check --node {{ inventory_hostname }} --json --data {{ node_data }}
+      ansible.builtin.command: >-
+        esep cluster check --node {{ inventory_hostname }} --wait {{ node_patience }}s --json --data {{ node_data }}
       register: check
-      until: check.rc == 0
-      retries: "{{ node_patience | int // 2 }}"
-      delay: 2
       changed_when: false
 
     - name: Transfer the lead
