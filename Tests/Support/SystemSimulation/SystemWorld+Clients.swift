@@ -166,7 +166,7 @@ extension SystemWorld {
         guard let first = entries.first(where: \.opens), let kind = Papers.kind(first.document),
             var writes = try? entries.merged?.correction(changes)
         else { return nil }
-        if isMixed, comparesPartners || oracle.isReused(target) {
+        if isMixed {
             // As `ShownRecord.listingSeen` does.
             let seen = entries.filter { $0.opens || act == .cancel && $0.document.act == .correct }
             let dots = seen.map { Dot(at: $0.at, place: Dot.placeOfSeen) }.sorted()

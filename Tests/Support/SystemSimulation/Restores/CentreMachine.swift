@@ -42,10 +42,9 @@ final class CentreMachine: Machine {
         path = folder + "/centre"
         shelf = BackupShelf(data: folder + "/centre-data")
         let cluster = CentreHost.cluster
-        var configuration = NodeConfiguration(
+        let configuration = NodeConfiguration(
             name: "centre-1", role: .centre, place: "centre", cluster: Hex.encode(cluster),
             author: AuthorNumber.centre.number, seat: 1, listen: nil, http: nil, centre: [])
-        configuration.catalogueLevel = NodeConfiguration.releasedCatalogue
         let directory = NodeDirectory(path)
         try directory.create(configuration, seed: SystemRandom.secret()) { keyring in
             let authority = try Authority(cluster: cluster, nowSeconds: SystemClock.wallSeconds)
