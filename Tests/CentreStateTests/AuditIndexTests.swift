@@ -159,7 +159,10 @@ struct AuditIndexTests {
             PersonalAct(
                 .destroy, number: 1, parts: found.reasons.map(PersonalAct.Part.reasons), ground: "94-V/25/2/8",
                 day: Day(20_515), looks: found.searches))
-        if !isIndexedFirst { try fixture.upgrade(from: 5) }
+        if !isIndexedFirst {
+            try fixture.upgrade(from: 5)
+            try fixture.finishDeferredWork()
+        }
         #expect(try find() == (Found(), 0))
         #expect(try fixture.rows("SELECT at FROM audit_block").isEmpty)
 

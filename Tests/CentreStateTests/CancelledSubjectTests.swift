@@ -123,6 +123,16 @@ struct CancelledSubjectTests {
         #expect(try hasRemark(centre))
     }
 
+    /// Only the later card ties the notice to the number on the cancelled card.
+    @Test func aCardOfAnotherCaseCanGiveTheRemark() throws {
+        let centre = try StoryCentre(.asWritten, [.search("K0", Self.numberless), .suspect("X0", Self.renamed)])
+        try centre.cancel("X0")
+        #expect(try !hasRemark(centre))
+        try centre.send(.search("K1", Self.full, in: "75-K1"))
+        #expect(try found(centre, among: ["K0", "K1", "X0"]) == ["K0 K1 X0"])
+        #expect(try hasRemark(centre))
+    }
+
     /// The newest answer counts, so the last link ends the answer that `K0` and `X0` are different persons.
     @Test func aLinkOfTwoOtherCardsCanGiveTheRemarkBack() throws {
         let centre = try notice(cancelled: Self.short)

@@ -92,14 +92,14 @@ struct FactColumnsTests {
         #expect(try fixture.store.count(plan).first?.value == 19_999)
     }
 
-    @Test func aStartDeletesTheIndexesOfDatesThatEarlierReleasesMade() throws {
+    @Test func aMigrationDeletesTheIndexesOfDates() throws {
         let fixture = try CentreFixture()
         let indexes = "SELECT name FROM sqlite_schema WHERE type = 'index' ORDER BY name"
         let before = try fixture.rows(indexes)
-        try fixture.reopen {
-            try fixture.damage(
+        try fixture.upgrade(
+            from: 7,
+            changing:
                 #"CREATE INDEX fact_ct_1_40 ON fact_ct_1("f_court_in_force") WHERE "f_court_in_force" IS NOT NULL"#)
-        }
         #expect(try fixture.rows(indexes) == before)
     }
 }
