@@ -35,6 +35,16 @@ struct UpgradeProgressTests {
         #expect(upgrade.nextStep(of: 1) == nil)
     }
 
+    @Test func aMemberThatGoesOnWithoutAbsentVotersSaysThatTheOthersNeedTheOptionToo() {
+        let upgrade = progress([.pending, .pending, nil], hasLeader: false)
+        #expect(upgrade.nextStep(of: 3)?.contains("restart all other voters") == true)
+    }
+
+    @Test func withoutALeaderNoMemberClaimsToFetchASnapshot() {
+        let upgrade = progress([.behind, .behind, nil], hasLeader: false)
+        #expect(upgrade.ownOutage == nil && upgrade.nextStep(of: 2)?.contains("Start centre-3") == true)
+    }
+
     @Test func noVoterIsAwaitedOnceThereIsALeader() {
         let upgrade = progress([.pending, nil, .pending], awaited: [2], hasLeader: true)
         #expect(upgrade.leaderless == nil && upgrade.awaited.isEmpty && upgrade.nextStep(of: 2) == nil)

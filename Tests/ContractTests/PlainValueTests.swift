@@ -105,6 +105,7 @@ private struct Example {
     /// Members that are read as more than a text, a number or a flag.
     var words: [String: JSONValue] = [
         "frame": .string("0aff"), "outcome": .string("taken"), "recorded": .bool(true),
+        "upgrade": .string("behind"), "pass": .string("search"),
     ]
 
     func value(_ schema: JSONValue, of name: String = "") -> JSONValue {

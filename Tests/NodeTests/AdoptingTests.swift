@@ -51,7 +51,7 @@ struct AdoptingTests {
         let lost = try node(3, formers: [2])
         let heir = try node(70, omitted: [2])
         let error = await #expect(throws: NodeError.self) { try await adopt(lost, at: heir) }
-        #expect(error?.remedy.contains("`esep node join --rebuild`") == true)
+        #expect(error?.remedy.contains("`esep node join --replace ") == true)
 
         let rebuilt = try node(71, formers: [2, 70])
         #expect(try await adopt(lost, at: rebuilt).entries == 0)

@@ -91,6 +91,15 @@ struct RecoveryPlanTests {
         #expect(plan.warnings.contains { $0.contains("the files of centre-2 were copied here") })
     }
 
+    @Test func aQuorumOfNodesThatAreAllBehindNeedsARecovery() throws {
+        var nodes = (1...2).map { Self.centre("centre-\($0)", $0, terms: [1, 1]) }
+        nodes[0].centre?.isBehind = true
+        #expect(try RecoveryPlan(nodes).quorum.stands)
+        nodes[1].centre?.isBehind = true
+        let plan = try RecoveryPlan(nodes)
+        #expect(!plan.quorum.stands && plan.warnings.contains { $0.contains("behind after the upgrade") })
+    }
+
     @Test func thePlanListsEachLostEntryAndWhetherATerritorySendsItAgain() throws {
         let own = StoppedNodeSummary.Line(
             index: 4, term: 1, what: "journal: person.find by operator", author: nil, first: nil, last: nil)

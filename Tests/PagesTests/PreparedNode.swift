@@ -30,6 +30,15 @@ final class PreparedNode: Asking {
 
     var questions: [Question] { asked.withLock { $0 } }
 
+    /// A page that reaches its limit has a successor.
+    func page(
+        _ operation: Contract.Operation, query: [String: String], body: JSONValue?
+    ) async throws(ProblemAnswer) -> ListPage {
+        let json = try await ask(operation, names: [:], query: query, body: body)
+        let rows = ListPage(json, cursor: nil, total: nil).rows.count
+        return ListPage(json, cursor: query["limit"] == "\(rows)" ? "next" : nil, total: nil)
+    }
+
     func ask(
         _ operation: Contract.Operation, names: [String: String], query: [String: String], body: JSONValue?
     ) async throws(ProblemAnswer) -> JSONValue {

@@ -20,6 +20,7 @@ extension ProcessTests {
             catalogue show --json [--at 2026-01-01]
             catalogue show CR-1 --schema [--at 2026-01-01]
             catalogue show CR-1 --example [--at 2026-01-01]
+            centre drain --dry-run [--json]
             centre member list [--all]
             cluster check [--node centre-1]
             cluster check --nagios

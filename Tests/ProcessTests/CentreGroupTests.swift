@@ -144,7 +144,7 @@ extension ProcessTests {
                     _ = try RawHTTP.exchange(socket: seat.socket, "POST", "/v1/documents", body: card)
                 }
                 cards = cards.dropFirst(5)
-                return changed.log.contains("which differs from most others")
+                return changed.log.contains("which differs from the leader's")
             }
             #expect(leader.log.contains("data of \(changed.name) differ from those of most voters"))
             try seat.waitForEmptyBacklog()

@@ -42,10 +42,24 @@ struct UpgradeTests {
         #expect(campaigns(&bench))
     }
 
-    @Test func aMemberThatIsBehindNeverCampaigns() throws {
+    @Test func aMemberThatCannotCampaignForgetsASilentLeader() throws {
+        var bench = try CentreBench(voters: [1, 2, 3], upgrade: .pending(after: 5))
+        let heartbeat = RaftMessage.Heartbeat(commit: 0, acknowledged: 0, round: 0)
+        bench.give(.peer(RaftMessage(from: 2, to: 1, term: 2, body: .heartbeat(heartbeat))))
+        #expect(bench.centre.standing.leader == 2)
+        #expect(!campaigns(&bench) && bench.centre.standing.leader == nil)
+    }
+
+    @Test func aMemberThatIsBehindCampaignsOnlyIfNoOtherCanWin() throws {
         var bench = try CentreBench(voters: [1, 2, 3], upgrade: .behind)
         bench.give(.greeted(2, .current), .greeted(3, .current))
         #expect(!campaigns(&bench) && bench.centre.leadObstacles[1] == .behind)
+        let entry = RaftEntry(index: 1, term: 1, payload: .nothing)
+        let append = RaftMessage.Append(previous: .zero, entries: [entry], commit: 0, acknowledged: 0)
+        bench.give(.peer(RaftMessage(from: 2, to: 1, term: 1, body: .append(append))))
+        #expect(!campaigns(&bench))
+        bench.give(.peer(RaftMessage(from: 3, to: 1, term: 1, body: .requestPreVote(last: .zero))))
+        #expect(campaigns(&bench))
     }
 
     @Test func aPendingLeaderAnswersOnlyAfterItsUpgradeEntry() throws {

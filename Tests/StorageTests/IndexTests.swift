@@ -232,7 +232,7 @@ import Vault
             path: path, schema: Schema(kind: "index", steps: [tables]), owner: Fixture.owner, durability: .rebuildable)
         try former.close()
         let index = try open(scratch)
-        #expect(index.deletion == "an earlier release wrote it, without sums")
+        #expect(index.deletion == "its format has no sums")
         #expect(index.indexedUpTo(AuthorNumber(4)) == 0)
         try index.close()
         #expect(try open(scratch).deletion == nil)

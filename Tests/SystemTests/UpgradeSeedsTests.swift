@@ -1,16 +1,18 @@
+import Foundation
 import Simulation
 import SystemSimulation
 import Testing
 
 struct UpgradeSeedsTests {
     @Test func votersThatStopAtDifferentIndexesContinueFromTheFormerLeadersStore() {
-        var repaired = 0
-        for seed in UInt64(1)...300 {
+        var repaired: UInt64 = 0
+        let last: UInt64 = ProcessInfo.processInfo.environment["ESEP_LONG"] != nil ? 5_000 : 300
+        for seed in UInt64(1)...last {
             let world = UpgradeWorld(seed: seed)
             #expect(world.run(drains: false) == nil, "seed \(seed)")
             if world.behindCount > 0 { repaired += 1 }
         }
-        #expect(repaired > 150)
+        #expect(repaired > last / 2)
     }
 
     @Test func afterADrainUnderLoadNoVoterNeedsASnapshot() {

@@ -25,6 +25,8 @@ extension Replica {
             return
         }
         electionElapsed += 1
+        // A member that must not lead starts no election, but must not name a silent leader for ever.
+        if !mayLead, leader != nil, electionElapsed >= electionTicks { return follow(nil, in: term) }
         let alone = membership.isSoleVoter(id) && role == .follower
         if alone || electionElapsed >= electionTicks, !awaitsOwnVote {
             campaign()

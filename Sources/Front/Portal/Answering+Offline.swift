@@ -35,7 +35,10 @@ extension Answering {
             }
             let local = try await handlers.answerSkippingDamage(call).answer
             if case .value(let cards) = local { problem.local = cards as? RecordListAnswer }
-            problem.detail = NodeError.registersNotAsked.sentence
+            // A centre that answers with its own reason, such as a drain, is connected.
+            if problem.code != NodeError.Code.starting.rawValue {
+                problem.detail = NodeError.registersNotAsked.sentence
+            }
         } catch {
             problem.remedy = error.sentence
         }

@@ -15,8 +15,6 @@ struct CountedNode: Asking {
     /// Only period with these checks; nil if all have them.
     var checkedPeriod: String?
     var isPlaced = true
-    /// False for a node of a release that neither lists placed periods nor rounds figures.
-    var listsPlaced = true
     /// Day of the act that placed each period.
     var placedOn = "2026-12-04"
     /// Filings after the first one.
@@ -57,7 +55,7 @@ struct CountedNode: Asking {
                         form: form.key, name: form.labels.en, frequency: "month",
                         dueDay: form.dueDay.map { UInt64($0) },
                         lacks: form.lacks?.en)
-                    if listsPlaced { answer.placed = due.filter { $0.form == form.key && isPlaced }.map(\.period) }
+                    answer.placed = due.filter { $0.form == form.key && isPlaced }.map(\.period)
                     return answer
                 })
         default: throw .invalid("This node does not answer \(operation.id).")

@@ -154,12 +154,6 @@ struct OpenSiteTests {
         #expect(try await !node.site([]).files.contains { $0.path.contains("2026") }, "only persons were asked for")
     }
 
-    @Test func aNodeThatCannotRoundPersonsIsNotAskedForFigures() async throws {
-        var node = CountedNode(edition: try OpenFiguresTests.edition.get(), counts: [200]).withDue()
-        node.listsPlaced = false
-        await #expect(throws: ProblemAnswer.self) { _ = try await node.site() }
-    }
-
     private static let change = ReportRunAnswer.Check(
         code: "V901", severity: "E", message: "changed", indicator: "1M.01", territory: "KZ", cut: "", expected: 1,
         found: 2)

@@ -120,6 +120,10 @@ extension CentreStore {
 }
 
 extension StoppedCentreFiles {
+    package func isBehind() throws(StorageError) -> Bool {
+        try file.read { try StoredUpgrade(readingFrom: $0)?.state == .behind }
+    }
+
     /// As `CentreStore.adoptOwnState`.
     package func adoptOwnState() throws(StorageError) { _ = try StoredUpgrade.adopt(file) }
 }

@@ -108,7 +108,8 @@ extension RecoveryPlan {
         nodes = ([chosen] + centres.filter { $0 != chosen }).compactMap(Node.init)
         quorum = Quorum(own, here: Set((others + [chosen]).filter(\.canVote).map { UInt64($0.number) }))
         let isRolledBack = (others + [chosen]).contains { $0.centre?.isRolledBack == true }
-        if isRolledBack { quorum.stands = false }
+        let areBehind = (others + [chosen]).allSatisfy { $0.centre?.isBehind == true }
+        if isRolledBack || areBehind { quorum.stands = false }
         lost = others.flatMap { Self.lost($0, beside: own) }
         again = all.compactMap { Again($0, own) }.sorted { $0.place < $1.place }
         let examined = Set((others + [chosen]).map { UInt64($0.number) })
@@ -120,6 +121,11 @@ extension RecoveryPlan {
             warnings.append(
                 "the centre was reset to an older state, so it needs this recovery even if all voters can start. "
                     + "Afterwards, rejoin the other members with empty directories")
+        }
+        if areBehind {
+            warnings.append(
+                "all examined nodes are behind after the upgrade, so none can lead. If the former leader can still "
+                    + "start, start it instead: a recovery can change the results of its last entries")
         }
         let numbers = RecoveryNumbers(all, own: own, wallMilliseconds: wallMilliseconds)
         (generation, number) = (numbers.generation, numbers.number)

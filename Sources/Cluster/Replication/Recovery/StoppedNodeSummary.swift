@@ -53,6 +53,8 @@ package struct StoppedNodeSummary: Codable, Sendable, Equatable {
         package var members: [Member]?
         /// True if a territory has proved that the centre was reset to an older state; nil otherwise.
         package var isRolledBack: Bool?
+        /// True if the node is behind after an upgrade, so that it cannot lead; nil otherwise.
+        package var isBehind: Bool?
     }
 
     /// Node of the centre with its last known address.
@@ -179,7 +181,7 @@ extension StoppedNodeSummary.Centre {
             damage: store.damage?.description,
             members: try store.members().map {
                 StoppedNodeSummary.Member(number: $0.replica.number, name: $0.name, address: $0.address)
-            }, isRolledBack: try store.rollback().map { _ in true })
+            }, isRolledBack: try store.rollback().map { _ in true }, isBehind: try store.isBehind() ? true : nil)
     }
 }
 

@@ -12,8 +12,10 @@ extension Centre {
     /// Last index of the log; nil unless this leader drains and has appended its start entry.
     package var drainedIndex: LogIndex? { isDraining && lead.isReady ? replica.lastMark.index : nil }
 
-    mutating func beginDrain(_ moment: Moment) {
-        if isLeader { drainEnd = moment.steadyMilliseconds + Self.drainMilliseconds }
+    mutating func beginDrain(_ turn: inout CentreTurn, _ moment: Moment) {
+        guard isLeader else { return }
+        if !isDraining { turn.remarks.append("the centre drains: batches wait, and operations are refused") }
+        drainEnd = moment.steadyMilliseconds + Self.drainMilliseconds
     }
 
     mutating func endDrainIfDue(_ turn: inout CentreTurn, _ moment: Moment) {

@@ -135,7 +135,9 @@ extension Centre {
             if let hello { judge(hello, &turn, moment) }
         case .drawElectionTicks(let range): turn.immediateEffects.append(.drawElectionTicks(range))
         case .load(let load): turn.immediateEffects.append(.loadLog(load))
-        case .snapshotNeeded(let peer): turn.immediateEffects.append(.snapshotNeeded(to: peer))
+        case .snapshotNeeded(let peer):
+            // The snapshot of a member that is behind could replace the only store that counts.
+            if upgrade != .behind { turn.immediateEffects.append(.snapshotNeeded(to: peer)) }
         case .became(let standing): became(standing, &turn, moment)
         case .membership(let membership): turn.immediateEffects.append(.membership(membership))
         case .dropped(let peer, let fault):

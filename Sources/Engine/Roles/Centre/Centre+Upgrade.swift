@@ -32,8 +32,12 @@ struct UpgradeWatch: Sendable {
     }
 
     /// A pending member that has won its election keeps the leadership if a voter disconnects.
-    func allowsLeading(_ replica: Replica) -> Bool {
-        own != .behind && (replica.standing.role == .leader || awaitedVoters(of: replica).isEmpty)
+    ///
+    /// - Parameter hasLongerLog: true if a candidate lacks entries of this member, and so cannot win. A member that is
+    ///   behind then runs for election only to replicate its log. It serves nobody, and steps down at once.
+    func allowsLeading(_ replica: Replica, hasLongerLog: Bool) -> Bool {
+        guard own != .behind else { return hasLongerLog }
+        return replica.standing.role == .leader || awaitedVoters(of: replica).isEmpty
     }
 
     /// True if all other nodes among these are connected.

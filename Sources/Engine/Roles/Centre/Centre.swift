@@ -201,7 +201,7 @@ package struct Centre: Sendable {
             clock.trust(moment)
             turn.remarks.append("an operator has confirmed this machine's clock")
         case .indexed: hasIndex = true
-        case .drain: beginDrain(moment)
+        case .drain: beginDrain(&turn, moment)
         case .tick:
             tick(&events, &turn, moment)
         }
@@ -238,7 +238,7 @@ package struct Centre: Sendable {
     /// Transfers leadership to a healthier voter, and tells the replica whether it may lead. Only a wrong clock and an
     /// upgrade forbid leading. With another obstacle, this node can still be the best leader that the group has.
     private mutating func checkFitnessToLead(_ events: inout [Replica.Event], _ moment: Moment) {
-        let may = clock.fault == nil && upgrades.allowsLeading(replica)
+        let may = clock.fault == nil && upgrades.allowsLeading(replica, hasLongerLog: candidacy.hasLongerLog)
         let obstacle = LeadershipObstacle(upgrade: upgrade, hasWrongClock: clock.fault != nil, lacksIndex: !hasIndex)
         handover.note(obstacle, of: replica.id)
         if let heir, !may && mayLead || handover.beginAttempt(at: moment.steadyMilliseconds) {

@@ -1,19 +1,22 @@
+package import CentreState
 import Consensus
 import Contract
 package import NodeBase
 import Records
 package import Replication
 import Roles
+import Storage
 import Wire
 
 /// Brings all connected members to one applied index, so that none needs a snapshot after an upgrade.
 package struct DrainOperations {
+    let store: CentreStore
     let node: CentreNode
     let acts: CentreActs
     let peers: Peers
 
-    package init(node: CentreNode, acts: CentreActs, peers: Peers) {
-        (self.node, self.acts, self.peers) = (node, acts, peers)
+    package init(store: CentreStore, node: CentreNode, acts: CentreActs, peers: Peers) {
+        (self.store, self.node, self.acts, self.peers) = (store, node, acts, peers)
     }
 
     /// Longest wait of one request. It is far below the length of a drain, so the operator has time to stop the nodes.
@@ -71,13 +74,14 @@ package struct DrainOperations {
         let published = node.published
         guard published.standing?.role == .leader, published.standing?.term == term else { throw .interruptedDrain }
         let others = (published.membership?.members ?? []).filter { $0 != peers.own.replica }
+        let stored = try NodeError.translated(store.members())
         return DrainProgress(
             leader: .init(name: peers.own.name, applied: published.applied.number),
             followers: others.map { id in
                 let report = peers.lastState(of: id)
                 return DrainProgress.Member(
-                    name: peers.name(of: id) ?? "number \(id)", applied: report?.applied.number,
-                    isBehind: report?.upgrade == .behind)
+                    name: stored.first { $0.replica == id }?.name ?? "number \(id)",
+                    applied: report?.applied.number, isBehind: report?.upgrade == .behind)
             }, index: (published.drainedIndex ?? published.last).number, isFinal: published.drainedIndex != nil)
     }
 }

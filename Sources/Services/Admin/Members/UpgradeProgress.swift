@@ -22,18 +22,27 @@ package struct UpgradeProgress {
 
     func member(_ id: ReplicaID) -> Member? { members.first { $0.id == id } }
 
-    var awaited: [Member] { hasLeader ? [] : members.filter(\.isAwaited) }
+    /// Voters without which there is no election. A member with `--without-absent-voters` awaits no absent voter, but
+    /// the others can.
+    var awaited: [Member] {
+        guard !hasLeader else { return [] }
+        let named = members.filter(\.isAwaited)
+        guard named.isEmpty, members.allSatisfy({ $0.stage ?? .pending == .pending }) else { return named }
+        return members.filter { $0.isVoter && $0.stage == nil }
+    }
 
     /// Returns what the operator must know or do about a member; nil if the upgrade needs nothing from it.
     func nextStep(of id: ReplicaID) -> String? {
         guard let member = member(id) else { return nil }
-        if member.stage == .behind { return Self.fetchesSnapshot(member.name).text }
+        if member.stage == .behind {
+            return leaderless.map { "\($0.sentence) \($0.remedy)" } ?? Self.fetchesSnapshot(member.name).text
+        }
         return awaited.contains { $0.id == id } ? Self.remedy(forAwaited: member).text : nil
     }
 
     /// Reason why the own member serves no reads although it votes; nil unless it is behind.
     package var ownOutage: Outage? {
-        guard let member = member(own), member.stage == .behind else { return nil }
+        guard let member = member(own), member.stage == .behind, leaderless == nil else { return nil }
         return Outage(.starting, Self.fetchesSnapshot(member.name).text)
     }
 
@@ -69,11 +78,11 @@ package struct UpgradeProgress {
         guard voter.stage == nil else {
             return """
                 \(name) had applied more entries before the upgrade, so it must lead first. If it is not elected \
-                within a minute, stop it, and restart the other voters with `--without-absent-voters`.
+                within a minute, stop it, and restart all other voters with `--without-absent-voters`.
                 """
         }
         return """
-            Start \(name) with \(Release.software). If it cannot come back, restart the other voters with \
+            Start \(name) with \(Release.software). If it cannot come back, restart all other voters with \
             `--without-absent-voters`.
             """
     }

@@ -36,7 +36,7 @@ extension CentreService {
         decisions.add(to: &handlers)
         bodies.add(to: &handlers)
         members.add(to: &handlers)
-        DrainOperations(node: node, acts: acts, peers: peers).add(to: &handlers)
+        DrainOperations(store: store, node: node, acts: acts, peers: peers).add(to: &handlers)
         tokens.add(to: &handlers)
         officerOperations.add(to: &handlers)
         approvals.add(to: &handlers)

@@ -106,6 +106,11 @@ final class CentreService: SignalledNode {
             try CentreParts(files, catalogue, authorities: authorities, replica: replica, salt: salt, logger)
         }
         (store, drafters, keys) = (parts.store, parts.drafters, parts.keys)
+        if case .pending(let index) = parts.store.upgrade {
+            logger.notice(
+                "the store is migrated to \(Release.software), and the former release cannot open it any more",
+                metadata: ["index": "\(index)", "election": files.waitsForAbsentVoters ? "all voters" : "a quorum"])
+        }
         if !parts.log.mended.isEmpty {
             logger.error(
                 "entries of the Raft log were damaged on the disk; they are applied, and the log was cut behind them",
