@@ -319,6 +319,13 @@ struct ApprovalTests {
         #expect(shown["fields"] == step.fields && shown["after"] == .text(step.after))
     }
 
+    @Test func aStepWithTheDigestOfItsCardsIsShownAsValidJSON() throws {
+        var step = StepRequest(fields: .members(["outcome": .string("PUBLISHED")]), after: nil)
+        step.restsOn = "abcd"
+        let call = ServiceCall(.takeStep, names: ["rests_on": "abcd"], body: step.json.bytes(), caller: Self.first)
+        #expect(try JSONReader.read(StoredRequest(call).shown.bytes())["rests_on"] == .string("abcd"))
+    }
+
     /// The centre must be able to carry out every request that the table of rights sends to a second officer.
     @Test func everyOperationWithASecondOfficerIsKnown() {
         let operations = Contract.Operation.all.filter { operation in

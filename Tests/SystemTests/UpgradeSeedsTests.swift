@@ -1,12 +1,12 @@
-import Foundation
 import Simulation
 import SystemSimulation
+import TestSupport
 import Testing
 
 struct UpgradeSeedsTests {
     @Test func votersThatStopAtDifferentIndexesContinueFromTheFormerLeadersStore() {
         var repaired: UInt64 = 0
-        let last: UInt64 = ProcessInfo.processInfo.environment["ESEP_LONG"] != nil ? 5_000 : 300
+        let last: UInt64 = Sweep.of(300, long: 5_000)
         for seed in UInt64(1)...last {
             let world = UpgradeWorld(seed: seed)
             #expect(world.run(drains: false) == nil, "seed \(seed)")

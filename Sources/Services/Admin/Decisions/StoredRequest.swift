@@ -74,7 +74,8 @@ package struct StoredRequest: Hashable, Sendable {
     package var shown: JSONValue {
         guard let json = try? JSONReader.read(body) else { return Self.json(names) }
         guard case .object(let members) = json else { return Self.shortened(json) }
-        let whole = JSONValue.object(Self.members(names) + members)
+        // A name replaces the body's member, as it does when the request runs. JSON must not repeat a name.
+        let whole = JSONValue.object(Self.members(names) + members.filter { names[$0.name] == nil })
         // The officer must read the reasons of a step. The fields of its card limit their length.
         return operation == .takeStep ? whole : Self.shortened(whole)
     }
