@@ -186,8 +186,8 @@ final class StoredCluster {
                 }
                 // A form and an article are known by their keys. Their names are texts for people.
                 var moving = Self.moving.union(question.words.first == "report" ? ["name", "code_label"] : [])
-                // A territory counts as missing by its last entry, and each start of its node appends one.
-                if question.words.first == "report", level ?? 1 >= 5 { moving.insert("missing") }
+                // A territory counts as missing by its last entry, and a copied node gets a new, empty log.
+                if question.words.first == "report", level ?? 1 >= 4 { moving.insert("missing") }
                 // The same holds for a query, whose title, labels and sentences are texts for people.
                 if question.words.first == "query" {
                     moving.formUnion(["missing", "gaps", "labels", "notes", "title"])
