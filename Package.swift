@@ -214,13 +214,12 @@ for target in package.targets where target.type != .system && !["LawData", "Page
 }
 
 // Tests and simulators spend their time in these: optimised in builds for tests, they run several times faster.
-// The others would lose more time in the compiler than they gain in the tests.
+// The others would lose more time in the compiler than they gain in the tests, and so would the edit loop.
 let calculating: Set<String> = [
     "Basics", "JSON", "Law", "Records", "Accounts", "Reports", "Vault", "Consensus", "Uplink", "Wire", "Roles",
     "Generator", "Storage", "StoreBase", "TerritoryShard", "CentreState", "HandMade", "Simulation", "SystemSimulation",
 ]
 for target in package.targets where isChecked && calculating.contains(target.name) {
-    target.swiftSettings?.append(.unsafeFlags(["-O"], .when(configuration: .debug)))
     // The scripts pass `-Onone` for all modules, which only a flag of the frontend overrides.
     target.swiftSettings?.append(.unsafeFlags(["-Xfrontend", "-O"], .when(configuration: .release)))
 }
