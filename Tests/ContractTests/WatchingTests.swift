@@ -238,7 +238,7 @@ import struct Portal.Reply
         #expect(try NodeStatusAnswer(bytes: node.bytes) == node)
     }
 
-    /// The last report stays visible while the territory has no line. A stored report can lack the disk.
+    /// The last report stays visible while the territory is offline. A stored report can lack the disk.
     @Test func aTerritoryWithoutALineKeepsItsLastReportInTheMetrics() {
         var new = NodeReportAnswer(at: "2026-01-01T00:00:09.000Z", release: "esep 4.0.0", highestLevel: 4)
         new.diskFreeBytes = 5_000

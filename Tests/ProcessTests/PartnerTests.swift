@@ -79,7 +79,7 @@ extension ProcessTests {
             }
 
             second.stop()
-            // The closed node has no line, so only its partner can tell it. The centre closes no seat while another
+            // The closed node is offline, so only its partner can tell it. The centre closes no seat while another
             // node delivers its log.
             try untilTrue("\(second.name) is closed") {
                 try cluster.centre.run(["territory", "reseat", "KZ-75", "--node", second.name] + Acts.grounds).status

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Three voters that release 7 stopped at different applied indexes, and one territory (`Tests/Archive/voters/make`).
-/// All nodes have free ports, and none runs yet.
+/// The nodes have free ports, and are not started yet.
 struct StoredVoters: CentreNodes {
     let archive: StoredCluster
     /// The former leader is first. Each further voter has applied fewer entries.

@@ -1,6 +1,6 @@
 /// Major version of a release.
 ///
-/// All members of the centre run one major version, so no rule depends on a level. Only the link tolerates a
+/// The centre's members run one major version, so no rule depends on a level. Only the link tolerates a
 /// difference: a territory can run an older release than the centre.
 package struct Level: Hashable, Comparable, Sendable {
     package var number: UInt32

@@ -45,7 +45,7 @@
         msg: >-
           The centre was not upgraded, and
           {{ 'runs' if running | intersect(voter_names) | length * 2 > voter_names | length else 'IS DOWN' }}.
-          Members with the old program: {{ running | join(', ') or 'none' }}. Mend the fault above, then run the
+          Members with the old program: {{ running | join(', ') or 'none' }}. Fix the fault above, then run the
           playbook again.
 
 - name: Clean the options

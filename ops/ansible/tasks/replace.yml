@@ -16,7 +16,7 @@
 
     - name: Stop the upgrade
       ansible.builtin.fail:
-        msg: "{{ inventory_hostname }} was not upgraded, and runs. Mend the fault above, then run the playbook again."
+        msg: "{{ inventory_hostname }} was not upgraded, and runs. Fix the fault above, then run the playbook again."
 
 - name: Clean the options
   ansible.builtin.import_tasks: clean-options.yml

@@ -7,7 +7,7 @@ import Wire
 
 /// Brings a store of an older release, or a new store, to the form of this release.
 ///
-/// All steps run in one transaction when the store is opened. They must be a function of the store alone, because
+/// Opening the store runs all steps in one transaction. They must be a function of the store alone, because
 /// stores that were migrated at the same index count as identical. So no step reads the clock, the keyring or the
 /// search index. Work for each card belongs in a `DeferredWork` task, because the centre is down meanwhile.
 struct StoreMigration: ApplyComponent {
