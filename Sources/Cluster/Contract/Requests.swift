@@ -1,10 +1,13 @@
-/// `POST /v1/persons/find`: a BIN, or facts about a person, with the reasons for the query (Law 510 Art. 9.4). Any two
-/// facts are enough, and so is an IIN or the number of a passport or identity card. All facts can be given together.
+/// `POST /v1/persons/find`: the BIN or name of an organisation, or facts about a person, with the reasons for the query
+/// (Law 510 Art. 9.4). Any two facts are enough, and so is an IIN or the number of a passport or identity card. All
+/// facts can be given together.
 package struct PersonFindRequest: PlainRequest, DescribedValue {
     package static let schema = Schema("PersonFindRequest", Self.self)
 
     @OptionalMember package var iin: String?
     @OptionalMember package var bin: String?
+    /// Name of an organisation, with or without its legal form. Only `bin` can accompany it.
+    @OptionalMember package var organisation: String?
     @OptionalMember package var surname: String?
     /// First name, or its initial.
     @OptionalMember package var name: String?
@@ -18,13 +21,15 @@ package struct PersonFindRequest: PlainRequest, DescribedValue {
     package var purpose: String
 
     package init(
-        iin: String? = nil, bin: String? = nil, surname: String? = nil, name: String? = nil,
+        iin: String? = nil, bin: String? = nil, organisation: String? = nil, surname: String? = nil,
+        name: String? = nil,
         patronymic: String? = nil, birth: String? = nil, document: String? = nil, basis: String, purpose: String
     ) {
         self.patronymic = patronymic
         self.document = document
         self.iin = iin
         self.bin = bin
+        self.organisation = organisation
         self.surname = surname
         self.name = name
         self.birth = birth

@@ -4,29 +4,6 @@ package import Records
 package import Storage
 import StoreBase
 
-/// Search for a person or an organisation.
-package enum SubjectQuery: Hashable, Sendable {
-    case iin(String)
-    case bin(String)
-    /// Any facts about a person. Names match in any spelling, also previous ones. `year` stands for a birth date.
-    case name(
-        surname: String, name: String, birth: Day?, patronymic: String = "", document: String = "", iin: String? = nil,
-        year: Int? = nil)
-
-    var isNumber: Bool { if case .name = self { false } else { true } }
-
-    /// Returns true if the subject has the name only in another spelling, if another fact of the query differs, or if
-    /// the query has a birth date and the subject none.
-    package func isOtherSpelling(of subject: StoredSubject) -> Bool {
-        guard case .name(let surname, let name, let birth, _, _, _, _) = self else { return false }
-        if birth != nil, subject.hasUnknownBirth { return true }
-        if !subject.facts.similar.isEmpty || !subject.facts.different.isEmpty { return true }
-        guard !surname.isEmpty, !name.isEmpty else { return false }
-        let key = Names.key(surname: surname, name: name)
-        return !subject.identities.flatMap(\.allNames).contains { Names.key(surname: $0.surname, name: $0.name) == key }
-    }
-}
-
 /// Subject with the identities that its records state, and its account entries.
 package struct StoredSubject: Sendable {
     /// Number of the person. Accounts use this number.

@@ -78,6 +78,7 @@ extension SubjectQuery {
         switch self {
         case .iin(let number): party.iin = number
         case .bin(let number): (party.bin, party.isEntity) = (number, true)
+        case .organisation(let name, let bin): (party.entityNames, party.bin, party.isEntity) = ([name], bin, true)
         case .name(let surname, let name, let birth, let patronymic, let document, let iin, _):
             party.name = PartyIdentity.Name(surname: surname, name: name, patronymic: patronymic)
             party.birthDay = birth

@@ -89,6 +89,7 @@ extension SubjectQuery {
         switch self {
         case .iin(let number): "iin \(number)"
         case .bin(let number): "bin \(number)"
+        case .organisation(let name, let bin): "organisation \(name)" + (bin.map { " \($0)" } ?? "")
         case .name(let surname, let name, let birth, let patronymic, let document, let iin, let year):
             (["name", surname, name, birth?.text ?? year.map { String($0) } ?? ""]
                 + [patronymic, document, iin ?? ""].filter { !$0.isEmpty }).joined(separator: " ")
