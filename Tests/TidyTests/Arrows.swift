@@ -12,7 +12,7 @@ enum Arrows {
                 "Transport", "Storage",
             ]
         ),
-        ("Law", ["CZlib", "JSON", "LawData", "Law", "Accounts", "Reports", "Sheets", "Generator"]),
+        ("Law", ["CZlib", "JSON", "LawData", "Alphabets", "Law", "Accounts", "Reports", "Sheets", "Generator"]),
         ("Cluster", ["Contract", "StoreBase", "TerritoryShard", "CentreState", "NodeBase", "Replication"]),
         ("Services", ["Admin", "LegalServices", "Node"]),
         ("Front", ["Terminal", "Client", "PageData", "Pages", "Portal"]),
@@ -25,8 +25,8 @@ enum Arrows {
         "Sheets", "Generator",
     ]
 
-    /// Libraries that compute, too. A pure module imports no others.
-    static let pureLibraries: Set<String> = ["Crypto", "CryptoExtras", "CZlib", "LawData"]
+    /// Libraries that compute, too. A pure module imports no others. `Alphabets` wraps the Unicode part of Foundation.
+    static let pureLibraries: Set<String> = ["Alphabets", "Crypto", "CryptoExtras", "CZlib", "LawData"]
 
     /// Libraries, each with the only modules that may import it.
     static let owners: [String: Set<String>] = [
