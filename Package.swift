@@ -85,8 +85,9 @@ let package = Package(
         .systemLibrary(name: "CZlib", path: "Sources/Law/CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
         module("Law/JSON"),
         module("Law/LawData", exclude: ["Editions", "Released", "Stories"]),
-        module("Law/Law", ["Basics", "JSON", "LawData"]),
-        module("Law/Accounts", ["Law", "Records"]),
+        module("Law/Alphabets"),
+        module("Law/Law", ["Alphabets", "Basics", "JSON", "LawData"]),
+        module("Law/Accounts", ["Alphabets", "Law", "Records"]),
         module("Law/Reports", ["Law"]),
         module("Law/Sheets", ["CZlib", "JSON", "Law"]),
         module("Law/Generator", ["Law"]),
@@ -153,9 +154,9 @@ let package = Package(
             path: "Tests/Support/Simulate"),
         tests("Basics", ["Basics"]),
         tests("JSON", ["JSON", "TestSupport"]),
-        tests("Law", ["Law", "JSON", "TestSupport"]),
+        tests("Law", ["Alphabets", "Law", "JSON", "TestSupport"]),
         tests("Records", ["Records", "Basics", "TestSupport"]),
-        tests("Accounts", ["Accounts", "Records", "Law", "TestSupport"]),
+        tests("Accounts", ["Accounts", "Alphabets", "Records", "Law", "TestSupport"]),
         tests("Reports", ["Reports", "Law", "HandMade", "TestSupport"]),
         tests("Vault", ["Vault", "TestSupport", crypto]),
         tests(
@@ -216,7 +217,8 @@ for target in package.targets where target.type != .system && !["LawData", "Page
 // Tests and simulators spend their time in these: optimised in builds for tests, they run several times faster.
 // The others would lose more time in the compiler than they gain in the tests, and so would the edit loop.
 let calculating: Set<String> = [
-    "Basics", "JSON", "Law", "Records", "Accounts", "Reports", "Vault", "Consensus", "Uplink", "Wire", "Roles",
+    "Basics", "JSON", "Alphabets", "Law", "Records", "Accounts", "Reports", "Vault", "Consensus", "Uplink", "Wire",
+    "Roles",
     "Generator", "Storage", "StoreBase", "TerritoryShard", "CentreState", "HandMade", "Simulation", "SystemSimulation",
 ]
 for target in package.targets where isChecked && calculating.contains(target.name) {
