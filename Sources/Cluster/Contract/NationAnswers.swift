@@ -31,7 +31,7 @@ package struct FreshnessAnswer: PlainAnswer, DescribedValue {
 package struct PersonFindAnswer: PlainAnswer, DescribedValue {
     package static let schema = Schema("PersonFindAnswer", Self.self)
 
-    /// Answer whether the person is wanted; nil until `answeringFirst` sets it.
+    /// The centre's verdict. Clients decide nothing themselves.
     @OptionalMember package var wanted: WantedAnswer? = nil
     package var freshness: [FreshnessAnswer]
     /// Persons with an open search come first.

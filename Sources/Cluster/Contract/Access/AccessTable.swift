@@ -31,6 +31,8 @@ package enum AccessTable {
         checkProceeding     N         N          N       N         N   N       N        N
         openBox             T         -          -       -         -   -       -        -
         findPersons         -         Nb         -       Nb        Nb  -       -        -
+        checkWanted         -         Nb         -       Nb        Nb  -       -        -
+        checkWantedList     -         Nb         -       Nb        Nb  -       -        -
         listConflicts       -         Nb         -       -         Nb  -       -        -
         decidePersons       -         Nb2        -       -         -   -       -        -
         sortPersons         -         Nb2        -       -         -   -       -        -

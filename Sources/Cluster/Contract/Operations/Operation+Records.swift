@@ -150,6 +150,26 @@ extension Operation {
             example: PersonFindRequest(
                 surname: "Ахметов", name: "Ержан", birth: "1985-07-07", basis: exampleBasis, purpose: examplePurpose),
             answer: .one(PersonFindAnswer.self)))
+    package static let checkWanted = Operation(
+        "checkWanted",
+        .post(
+            "/v1/persons/wanted", .centre,
+            "Check whether a person or organisation is wanted. Returns only the verdict and the notices. Audited.",
+            example: PersonFindRequest(
+                surname: "Ахметов", name: "Ержан", birth: "1985-07-07", basis: exampleBasis, purpose: examplePurpose),
+            answer: .one(WantedCheckAnswer.self)))
+    package static let checkWantedList = Operation(
+        "checkWantedList",
+        .post(
+            "/v1/persons/wanted/list", .centre,
+            "Check up to \(WantedListRequest.maxRows) persons or organisations at once. Each row is audited.",
+            example: WantedListRequest(
+                rows: [
+                    .init(
+                        PersonFindRequest(
+                            surname: "Ахметов", name: "Ержан", birth: "1985-07-07", basis: "", purpose: ""))
+                ], basis: exampleBasis, purpose: examplePurpose),
+            answer: .one(WantedListAnswer.self)))
     package static let listConflicts = Operation(
         "listConflicts",
         .get(
@@ -249,8 +269,8 @@ extension Operation {
             answer: .one(AccountsCheckAnswer.self)))
 
     static let subjects = [
-        findPersons, listConflicts, decidePersons, sortPersons, partCards, listCandidates, reviewCandidate,
-        listAccounts, countAccounts, showAccount, startAccountsCheck, showAccountsCheck,
+        findPersons, checkWanted, checkWantedList, listConflicts, decidePersons, sortPersons, partCards, listCandidates,
+        reviewCandidate, listAccounts, countAccounts, showAccount, startAccountsCheck, showAccountsCheck,
     ]
 
     private static let findingFilter: [OperationRow.Parameter] = [
