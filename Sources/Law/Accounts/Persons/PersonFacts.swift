@@ -5,6 +5,8 @@ package import Law
 package struct PersonFacts: Hashable, Sendable {
     package var number: String?
     package var papers: [String]
+    /// Wide keys of the papers (`PaperNumber.digits`), also of fillers.
+    package var paperDigits: [String]
     /// Keys (`Names.spell`) of the present and previous surnames, and of the halves of joint ones.
     package var surnames: [String]
     package var names: [String]
@@ -28,6 +30,7 @@ package struct PersonFacts: Hashable, Sendable {
         guard !party.isEntity else { return nil }
         number = party.ownNumber
         papers = Array(party.papers.prefix(Self.maxValues))
+        paperDigits = Array(party.paperDigits.prefix(Self.maxValues))
         var (surnames, names, fathers): ([[String]], [[String]], [[String]]) = ([], [], [])
         var nameParts: [[String]] = []
         for name in (party.name.map { [$0] } ?? []) + party.previousNames {
@@ -52,7 +55,7 @@ package struct PersonFacts: Hashable, Sendable {
 
     /// Returns first name and patronymic. Some offices write both into the field of the first name, or the whole name
     /// into that of the surname, too.
-    private static func parts(of name: PartyIdentity.Name) -> (first: String, patronymic: String) {
+    static func parts(of name: PartyIdentity.Name) -> (first: String, patronymic: String) {
         if Names.hasWord(name.patronymic) { return (name.name, name.patronymic) }
         if let divided = dividedBeforePatronymic(name.name, words: 2) { return divided }
         // A card without a first name is compared by all words of its surname. With a patronymic, strangers would fit.
@@ -100,7 +103,7 @@ package struct PersonFacts: Hashable, Sendable {
 
     /// Parts that many surnames have in common, such as the Arabic article, or the word for a son in Бакыт уулу.
     /// Strangers would share them as a surname.
-    private static let particles: Set = [
+    static let particles: Set = [
         "аль", "эль", "ал", "эл", "ас", "аш", "ар", "ад", "аз", "ат", "абу", "абд", "абдул", "бен", "бин", "ибн", "де",
         "ла", "фон", "заде", "зода", "оглы", "оглу", "угли", "кызы", "al", "el", "as", "ash", "ar", "ad", "az", "at",
         "abu", "abd", "abdul", "ben", "bin", "ibn", "de", "la", "von", "zade", "zoda", "ogly", "oglu", "ugli", "kyzy",

@@ -25,10 +25,10 @@ package protocol SearchSource: SubjectSource {
 /// A further card can part a person, but only adds ties (`PersonFinder`). So the search follows ties and not persons,
 /// and a further card takes no open entry out of its result.
 package struct PersonLookup<Source: SearchSource> {
-    private let source: Source
+    let source: Source
     private let hash: ([UInt8]) -> UInt64
     private var finder: PersonFinder<Source>
-    private var isPartlyCompared = false
+    var isPartlyCompared = false
     /// Subjects that fit so far, with their persons.
     private var fitting: [SubjectNumber: (person: SubjectNumber, fit: PersonFit)] = [:]
     /// Mentions that a question has met so far.
@@ -356,7 +356,7 @@ package struct PersonLookup<Source: SearchSource> {
     }
 
     /// Returns the subjects that have enough keys of any set. Small sets come first, because they say more.
-    private mutating func bearers(of sets: [SearchKeySet]) throws -> Set<SubjectNumber> {
+    mutating func bearers(of sets: [SearchKeySet]) throws -> Set<SubjectNumber> {
         var lists: [[SubjectNumber]] = []
         var known: Set<SearchKeySet> = []
         for set in sets where !set.keys.isEmpty && known.insert(set).inserted {
@@ -400,7 +400,7 @@ package struct PersonLookup<Source: SearchSource> {
 
 extension StatedIdentity {
     /// True if the card states an IIN, and the sought person has only others.
-    fileprivate func hasOther(than numbers: [UInt64]) -> Bool {
+    func hasOther(than numbers: [UInt64]) -> Bool {
         !numbers.isEmpty && !(number.map(numbers.contains) ?? true)
     }
 

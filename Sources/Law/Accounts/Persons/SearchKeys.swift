@@ -86,7 +86,15 @@ extension StatedIdentity {
     package var undatedKeys: [PersonTie] { pairs(in: Self.undatedKey) }
 
     /// Keys under which the index has the subject.
-    package var searchKeys: [PersonTie] { datedKeys + wordKeys + (hasBirth ? [] : undatedKeys) + repeatedSoundKeys }
+    package var searchKeys: [PersonTie] {
+        datedKeys + wordKeys + (hasBirth ? [] : undatedKeys) + repeatedSoundKeys + birthKeys + paperDigitKeys
+    }
+
+    /// Keys of the present and previous birth dates alone. They find the cards to compare with a name by distance.
+    package var birthKeys: [PersonTie] { births.map { PersonTie(high: Self.birthKey << 32, low: UInt64($0.day)) } }
+
+    /// Keys of the digits of the papers, in any series and state.
+    package var paperDigitKeys: [PersonTie] { paperDigits.map { PersonTie(high: Self.digitsKey << 32, low: $0) } }
 
     /// Keys by which an office finds a surname alone.
     var surnameKeys: [PersonTie] { surnames.map { PersonTie(high: Self.surnameKey << 32, low: UInt64($0.key)) } }
@@ -128,6 +136,8 @@ extension StatedIdentity {
     private static let undatedRepeatedKey: UInt64 = 9
     private static let surnameKey: UInt64 = 10
     private static let correctionKey: UInt64 = 11
+    private static let birthKey: UInt64 = 12
+    private static let digitsKey: UInt64 = 13
 
     private static func key(_ sound: UInt16, on day: UInt32) -> PersonTie {
         PersonTie(high: datedKey << 32 | UInt64(day), low: UInt64(sound))

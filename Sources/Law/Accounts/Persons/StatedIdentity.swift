@@ -32,6 +32,8 @@ package struct StatedIdentity: Hashable, Sendable {
     /// 64 bits, because 32 would give the same hash to thousands of persons.
     var number: UInt64?
     var papers: [UInt64]
+    /// Hashes of the digits of the papers. They find a person, and join nobody.
+    var paperDigits: [UInt64] = []
     var surnames: [Word]
     var names: [Word]
     /// Words of first names that have several.
@@ -54,6 +56,7 @@ package struct StatedIdentity: Hashable, Sendable {
         }
         number = facts.number.map { Domain.number.hash($0.utf8, hash) }
         papers = facts.papers.map { Domain.paper.hash($0.utf8, hash) }.sorted()
+        paperDigits = facts.paperDigits.map { Domain.digits.hash($0.utf8, hash) }.sorted()
         surnames = facts.surnames.map { Word($0, hash: hash) }.sorted()
         names = facts.names.map { Word($0, hash: hash) }.sorted()
         nameParts = facts.nameParts.map { Word($0, hash: hash) }.sorted()
@@ -69,7 +72,7 @@ package struct StatedIdentity: Hashable, Sendable {
     /// Kinds of facts. Equal texts of different kinds have different hashes.
     fileprivate enum Domain: UInt8 {
         case number = 1
-        case paper, word, sound, initial, nearly, day, year, sex, country, death
+        case paper, word, sound, initial, nearly, day, year, sex, country, death, digits, exact
 
         func hash(_ text: some Sequence<UInt8>, _ hash: ([UInt8]) -> UInt64) -> UInt64 {
             var bytes: [UInt8] = []

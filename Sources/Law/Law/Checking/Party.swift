@@ -50,17 +50,20 @@ extension PartyIdentity {
     /// The IIN, if it can be somebody's. Twelve zeros have a valid check digit.
     package var ownNumber: String? { iin.flatMap { $0.utf8.allSatisfy { $0 == UInt8(ascii: "0") } ? nil : $0 } }
 
-    /// Numbers of identity documents, ascending, without texts such as "б/н" and "000000".
-    package var papers: [String] {
-        Set(documentNumbers.compactMap(Self.paper)).sorted()
-    }
+    /// Numbers of identity documents, without texts such as "б/н" and "000000".
+    package var paperNumbers: [PaperNumber] { documentNumbers.compactMap(PaperNumber.init) }
 
-    /// Returns the form in which numbers of identity documents are compared. Returns nil for a text that is no number.
-    package static func paper(_ text: String) -> String? {
-        let plain = SearchTerm.compact(String(String.UnicodeScalarView(text.unicodeScalars.filter { $0 != "№" })))
-        let digits = plain.utf8.filter { $0 &- 48 <= 9 }
-        return digits.count >= 3 && Set(digits).count > 1 ? plain : nil
-    }
+    /// Narrow keys of the identity documents, ascending. A filler has none. The citizenship tells their state.
+    package var papers: [String] { Set(paperNumbers.filter { !$0.isFiller }.map(\.key)).sorted() }
+
+    /// Wide keys of the identity documents, ascending. They find a card, and identify nobody.
+    package var paperDigits: [String] { Set(paperNumbers.map(\.digits)).sorted() }
+
+    /// Returns series and digits of an identity document. Returns nil for a text that is no number.
+    package static func paper(_ text: String) -> String? { PaperNumber(text)?.key }
+
+    /// Returns the wide key of an identity document. Returns nil for a text that is no number.
+    package static func paperDigits(_ text: String) -> String? { PaperNumber(text)?.digits }
 }
 
 /// A term that finds a record. `text` is normalised, so equal terms have equal bytes.
