@@ -8,7 +8,7 @@ import Vault
 /// Rows of the last committed transaction, as `PersonLookup` reads them.
 struct SearchRows: SearchSource {
     let store: CentreStore
-    private let connection: Connection
+    let connection: Connection
     private let rows: SubjectRows
     /// The states of each account type that mean a conviction in force.
     private let convicted: [String: Set<String>]

@@ -51,7 +51,7 @@ package struct FoundPersons: Sendable {
     /// Mentions that fit a known person and are attached to nobody, the closest first.
     package private(set) var unattached: [SubjectNumber] = []
 
-    init(others: [FoundPerson], unattached: [SubjectNumber] = [], isPartlyCompared: Bool) {
+    package init(others: [FoundPerson], unattached: [SubjectNumber] = [], isPartlyCompared: Bool) {
         self.unattached = unattached
         all = Self.byUrgency(others)
         self.isPartlyCompared = isPartlyCompared
