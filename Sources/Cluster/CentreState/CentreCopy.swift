@@ -148,8 +148,9 @@ package struct StagedStore: Sendable {
         if SmallFile.exists(path) {
             // SQLite would read the old file's write-ahead log into the new file.
             try SmallFile.remove([store + "-wal", store + "-shm"] + sqliteLogs)
-            // The columns can come from rows that differed from those of the other voters.
+            // Columns and matches can come from rows that differed from those of the other voters.
             try SmallFile.removeFolder(ColumnFiles.folder(ofStore: store))
+            try SmallFile.removeFolder(SavedMatches.folder(ofStore: store))
             try SmallFile.move(path, to: store)
         }
         try SmallFile.remove([plan])

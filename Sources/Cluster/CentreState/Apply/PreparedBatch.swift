@@ -95,12 +95,6 @@ package struct PreparedEntry: Sendable {
     /// Earlier places of a moved document, with the numbers that it had there.
     package var formerPlaces: [FormerPlace]
 
-    /// True if the entry can change no person and no register entry.
-    var concernsNobody: Bool {
-        guard case .document(let document) = body else { return true }
-        return document.entry.act.opens && document.alone.map { $0.parties.isEmpty && $0.claims.isEmpty } ?? false
-    }
-
     package enum Body: Sendable {
         case document(PreparedDocument)
         case access(AccessEntry)

@@ -29,11 +29,16 @@ struct ColumnFiles {
 
     /// Returns nil for a store that is not migrated, because its tables follow the rules of another release.
     init?(of store: CentreStore, _ connection: Connection) throws {
+        try self.init(at: Self.folder(ofStore: store.file.path), format: "\(Self.format)", of: store, connection)
+    }
+
+    /// Uses another folder, for other data that are valid under the same conditions.
+    init?(at folder: String, format: String, of store: CentreStore, _ connection: Connection) throws {
         guard store.isMigrated else { return nil }
         let destroyed = try connection.row("SELECT count(*) FROM closed") { $0.integer(0) } ?? 0
-        folder = Self.folder(ofStore: store.file.path)
+        self.folder = folder
         key = ShortHash(store.blind.token("column files", ""))
-        layout = "format \(Self.format), release \(Level.newest.number), destroyed \(destroyed)\n"
+        layout = "format \(format), release \(Level.newest.number), destroyed \(destroyed)\n"
         self.connection = connection
     }
 
@@ -65,7 +70,9 @@ struct ColumnFiles {
         guard let file = try read(table.name) else { return nil }
         let anchors = ColumnEncoding.integers(in: file.content)
         let limit = TableColumns.staleLimit(rows: anchors.count)
-        guard let changed = try file.position.changedRecords(of: table, limit: limit, connection) else { return nil }
+        guard let changed = try file.position.changedRecords(in: table.name, limit: limit, connection) else {
+            return nil
+        }
         return (Rows(anchors: anchors, checksum: file.checksum), changed)
     }
 

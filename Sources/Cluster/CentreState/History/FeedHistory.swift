@@ -25,9 +25,9 @@ package struct FeedHistory {
         var milliseconds: UInt64 = 0
         var stamp = ""
 
-        /// Returns the records whose rows in a fact table can have changed since this point, ascending. Some can be of
+        /// Returns the records whose rows in a table can have changed since this point, ascending. Some can be of
         /// other kinds. Returns nil if there are more than the limit.
-        func changedRecords(of table: FactTable, limit: Int, _ connection: Connection) throws -> [Int64]? {
+        func changedRecords(in table: String, limit: Int, _ connection: Connection) throws -> [Int64]? {
             var records = try connection.rows(
                 "SELECT record FROM feed_change INDEXED BY feed_change_of_index WHERE idx > ? AND +record >= 0 LIMIT ?",
                 index, Int64(limit + 1)
@@ -36,7 +36,7 @@ package struct FeedHistory {
             for author in authors where records.count <= limit {
                 let first = LogAddress(author: author, index: 0).packed
                 records += try connection.rows(
-                    "SELECT record FROM \(table.name) WHERE record > ? AND record < ? LIMIT ?",
+                    "SELECT record FROM \(table) WHERE record > ? AND record < ? LIMIT ?",
                     frontiers[author] ?? first, first + 1 << 40, Int64(limit + 1)
                 ) { $0.integer(0) }
             }

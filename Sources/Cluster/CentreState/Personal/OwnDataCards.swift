@@ -31,7 +31,7 @@ extension CentrePersonalData {
         return found
     }
 
-    private func hasOtherCards(_ subjects: [SubjectNumber], _ connection: Connection) throws -> Bool {
+    func hasOtherCards(_ subjects: [SubjectNumber], _ connection: Connection) throws -> Bool {
         try subjects.contains { subject in
             let select = try connection.statement(
                 "SELECT kind FROM link CROSS JOIN record ON record.at = link.record WHERE subject = ?")

@@ -49,12 +49,13 @@ extension StoredAccount {
     package var isOpenSearch: Bool { !isEnded && state == Self.wanted }
 }
 
-/// Compares persons for one answer. "Perhaps the same" is never stored, because old rows would be wrong.
+/// Compares persons for one answer. "Perhaps the same" is never replicated, because old rows would be wrong.
 extension CentreSubjects {
     /// Subjects of one person whose facts are compared with those of others.
     static let comparedMembers = 64
 
-    /// Returns persons who are perhaps the same as this one: those whom a search for its own cards finds.
+    /// Returns persons who are perhaps the same as this one: those whom a search for its own cards finds, and the
+    /// matches between wanted persons and others.
     ///
     /// - Parameter query: the question of an officer that has found the person.
     package func perhaps(_ person: SubjectNumber, for query: SubjectQuery? = nil) throws(StorageError)
@@ -65,6 +66,7 @@ extension CentreSubjects {
             var lookup = SearchRows(store, connection).lookup
             let question = query.flatMap { SoughtPerson($0.party, hash: store.blind.short) }
             let found = try lookup.others(like: person, for: question)
+                .adding(matched(with: person, for: query, connection))
             let choice = found.choice(of: FoundPerson.maxShown)
             var shown = try possible(choice.shown, like: person, &lookup, connection)
             let persons = try store.persons(connection)
@@ -84,7 +86,7 @@ extension CentreSubjects {
         try store.file.read { connection in
             let person = try store.persons(connection).person(of: subject)
             var lookup = SearchRows(store, connection).lookup
-            let found = try lookup.others(like: person)
+            let found = try lookup.others(like: person).adding(matched(with: person, connection))
             return ActiveWantedNotices(
                 own: try accounts(of: person, connection).filter(\.isOpenSearch),
                 perhaps: try possible(found.all.filter { $0.open == .search }, like: person, &lookup, connection),

@@ -1,57 +1,15 @@
 import Accounts
 import Law
 import Records
-package import Storage
+import Storage
 import Synchronization
-
-/// Caches the possible matches of wanted persons. Possible matches are never stored, and comparing all wanted notices
-/// takes too long for a request, so a background job compares them.
-final class WantedMatchCache: Sendable {
-    /// Possible changes to persons in a transaction.
-    enum Change: Comparable { case nothing, cards, decisions }
-
-    fileprivate struct Comparison {
-        /// Value of `version` before the comparison.
-        var version: UInt64
-        var others: [SubjectNumber]
-    }
-
-    fileprivate struct State {
-        /// Counts the transactions that can have changed a comparison.
-        var version: UInt64 = 1
-        /// Version of the last one with a decision.
-        var decided: UInt64 = 0
-        var nextDue: Day?
-        /// Has only persons with an open search.
-        var persons: [SubjectNumber: Comparison] = [:]
-        /// Persons whom the job compares next, and the version at which they were listed.
-        var queue: ArraySlice<SubjectNumber> = []
-        var listed: UInt64 = 0
-
-        /// Returns the persons who need a comparison, the longest uncompared first.
-        func stale(among sought: some Sequence<SubjectNumber>) -> [SubjectNumber] {
-            sought.map { (persons[$0]?.version ?? 0, $0) }.filter { $0.0 < version }.sorted { $0 < $1 }.map(\.1)
-        }
-    }
-
-    fileprivate let state = Mutex(State())
-
-    /// Called when the store and the index have a transaction. Any transaction can also process deadlines.
-    func note(_ change: Change, nextDue: Day?) {
-        state.withLock {
-            if change > .nothing || nextDue?.number ?? .max > $0.nextDue?.number ?? .max { $0.version += 1 }
-            $0.nextDue = nextDue
-            if change == .decisions { $0.decided = $0.version }
-        }
-    }
-}
 
 /// Lists the pairs of persons that have no stored question, and still need an official.
 extension CentreSubjects {
     /// Rule whose words explain a pair that is only perhaps the same.
     private static let perhapsCode = "R323"
 
-    /// Greatest number of comparisons that a request makes itself.
+    /// Steps of the queued comparisons that a request does itself.
     private static let comparedAtOnce = 20
 
     /// Returns the day of each sought person's first open search. The index of open entries has all these columns.
@@ -87,72 +45,46 @@ extension CentreSubjects {
         }
     }
 
-    /// Compares the next sought persons with others. Returns true if the next one was never compared.
-    @discardableResult
-    package func compareSearches(_ count: Int) throws(StorageError) -> Bool {
-        guard store.index.lacks == 0 else { return false }
-        let memory = store.searchPairs
-        if let version = memory.state.withLock({ $0.queue.isEmpty && $0.listed < $0.version ? $0.version : nil }) {
-            let searches = try store.file.readDerived { try self.searches($0) }
-            memory.state.withLock { state in
-                state.persons = state.persons.filter { searches[$0.key] != nil }
-                let stale = state.stale(among: searches.keys)
-                // The queue is short, so that a new notice does not wait for a whole round.
-                state.queue = stale.prefix(20 * count)
-                if state.queue.count == stale.count { state.listed = version }
-            }
-        }
-        for _ in 0..<count {
-            guard let person = memory.state.withLock({ $0.queue.popFirst() }) else { break }
-            do throws(StorageError) {
-                try compare(person)
-            } catch {
-                memory.state.withLock { $0.listed = 0 }
-                throw error
-            }
-        }
-        return memory.state.withLock { state in state.queue.first.map { state.persons[$0] == nil } ?? false }
-    }
-
-    private func compare(_ person: SubjectNumber) throws(StorageError) {
-        // A comparison with an incomplete index would have to be repeated.
-        guard store.index.lacks == 0 else { return }
-        let version = store.searchPairs.state.withLock { $0.version }
-        let compared = WantedMatchCache.Comparison(version: version, others: try matches(of: person))
-        store.searchPairs.state.withLock {
-            if $0.persons[person]?.version ?? 0 < version { $0.persons[person] = compared }
-        }
-    }
-
     /// Returns the pairs in which one person has an open search and is perhaps the other, and the number of sought
-    /// persons who were not compared since the last change.
+    /// persons whose comparison is pending.
     func possiblePairs(
         of searches: [SubjectNumber: Day]
     ) throws(StorageError) -> (pairs: [Conflict], uncompared: Int) {
-        let before = store.searchPairs.state.withLock { $0 }
-        var urgent = searches.keys.filter { before.persons[$0]?.version != before.version }
-        if urgent.count > Self.comparedAtOnce {
-            urgent = urgent.filter {
-                before.persons[$0].map { !$0.others.isEmpty && $0.version < before.decided } ?? false
+        try compareSearches(Self.comparedAtOnce)
+        let (matched, uncompared) = store.possibleMatches.state.withLock { state in
+            let ledger = state.ledger
+            let matched = ledger.results.compactMap { person, result in
+                result.matches.isEmpty ? nil : (person: person, matches: result.matches, isDue: ledger.isDue(person))
             }
+            // A waiting card can resemble any of them.
+            guard ledger.isListed, ledger.arrived.isEmpty else { return (matched, searches.count) }
+            return (matched, searches.keys.count { ledger.isDue($0) || ledger.results[$0] == nil })
         }
-        // The list begins with the oldest notices.
-        urgent.sort { (searches[$0]?.number ?? 0, $0) < (searches[$1]?.number ?? 0, $1) }
-        for person in urgent.prefix(Self.comparedAtOnce) { try compare(person) }
-        let known = store.searchPairs.state.withLock { $0.persons }
         var pairs: [Conflict] = []
-        let matched = known.filter { !$0.value.others.isEmpty }.sorted { $0.key < $1.key }
-        let notices = try firstNotices(of: matched.map(\.key))
-        for (person, compared) in matched {
+        let notices = try firstNotices(of: matched.map(\.person))
+        for (person, matches, isDue) in matched.sorted(by: { $0.person < $1.person }) {
             guard let day = searches[person], let record = notices[person] else { continue }
-            let others =
-                compared.version < before.decided ? try undecided(compared.others, of: person) : compared.others
-            pairs += others.map {
-                Conflict(
-                    pair: SubjectBonds.Bond(person, $0), code: Self.perhapsCode, record: record, day: day)
+            let others = try listed(matches)
+            pairs += try (isDue ? undecided(others, of: person) : others).map {
+                Conflict(pair: SubjectBonds.Bond(person, $0), code: Self.perhapsCode, record: record, day: day)
             }
         }
-        return (pairs, searches.keys.count { known[$0]?.version ?? 0 < before.version })
+        return (pairs, uncompared)
+    }
+
+    /// Returns the most urgent matches. An official could not decide about a mere name, unless it has an open entry.
+    private func listed(_ matches: [PersonMatch]) throws(StorageError) -> [SubjectNumber] {
+        let undecided = matches.filter { $0.kind != .parted }
+        if undecided.count < 2, undecided.allSatisfy({ $0.kind != .vague }) { return undecided.map(\.person) }
+        return try store.file.read { connection in
+            let rows = SearchRows(store, connection)
+            let found = try undecided.compactMap { match in
+                let found = try rows.found(match.person, as: match.kind)
+                return match.kind == .vague && !found.isUrgent ? nil : found
+            }
+            return FoundPersons(others: found, isPartlyCompared: false).choice(of: FoundPerson.maxShown).shown
+                .map(\.number)
+        }
     }
 
     /// Returns earlier matches, except those that were since linked, separated or destroyed. This needs no search.
@@ -167,14 +99,6 @@ extension CentreSubjects {
                 guard decided.isDisjoint(with: subjects) else { return nil }
                 return try subjects.compactMap { try rows.person(describedAs: $0) }.first
             }
-        }
-    }
-
-    /// Returns the persons whom `perhaps` shows, without decrypting their cards.
-    private func matches(of person: SubjectNumber) throws(StorageError) -> [SubjectNumber] {
-        try store.file.read { connection in
-            var lookup = SearchRows(store, connection).lookup
-            return try lookup.others(like: person).choice(of: FoundPerson.maxShown).shown.map(\.number)
         }
     }
 

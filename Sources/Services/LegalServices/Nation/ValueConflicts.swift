@@ -73,7 +73,7 @@ struct ValueConflicts {
     private static func term(_ key: PersonTie) -> SearchTerm { SearchTerm(domain: "\(key.high)", text: "\(key.low)") }
 
     private static func terms(of party: PartyIdentity) -> [SearchTerm] {
-        party.exactTerms + NameSearch.keys(of: party).map(term)
+        party.lookupTerms + NameSearch.keys(of: party).map(term)
     }
 
     fileprivate func list(limit: Int) throws(NodeError) -> [Int64] {
@@ -104,7 +104,7 @@ extension RecordQueries {
     var valueConflicts: ValueConflicts { ValueConflicts(queries: self) }
 
     /// Keeps the index of conflicts loaded until the task is cancelled, so that no person query waits for it after a
-    /// start or a failover. Also compares wanted persons with others: 50 a second, and faster after a start.
+    /// start or a failover. Also compares new cards and notices, and saves the possible matches.
     /// After a start, it reads the limitations of open searches, too.
     package func tendConflicts() async {
         let conflicts = valueConflicts
@@ -112,11 +112,13 @@ extension RecordQueries {
         while !Task.isCancelled {
             // After a failure the records stay unread. The next query then reads them, and reports the error.
             let hasMore = try? store.conflictIndex.load(50, list: conflicts.list, read: conflicts.content)
-            let hasNew = hasMore == true ? false : try? store.subjects.compareSearches(50)
+            let hasNew = try? store.subjects.compareSearches(20)
+            // Without the file, the next start compares again.
+            try? store.subjects.saveMatches(ifOlderThan: .seconds(300))
             if lacksLimitations {
                 lacksLimitations = (try? PassedLimitations(self, on: SystemClock.today).load()) == true
             }
-            try? await Task.sleep(for: .milliseconds(hasMore == true ? 5 : hasNew == true ? 50 : 1_000))
+            try? await Task.sleep(for: .milliseconds(hasMore == true || hasNew == true ? 5 : 1_000))
         }
     }
 }
