@@ -1,5 +1,3 @@
-package import Law
-
 /// Hash of something that an arriving card must share with a stored subject to change the matches of a watched person.
 package struct MatchKey: Hashable, Sendable {
     fileprivate enum Domain: UInt64 {

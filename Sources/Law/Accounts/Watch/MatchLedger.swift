@@ -1,5 +1,3 @@
-package import Law
-
 /// The matches of all watched persons, and the comparisons that arrivals have made due.
 package struct MatchLedger: Sendable {
     package private(set) var results: [SubjectNumber: PersonMatches] = [:]

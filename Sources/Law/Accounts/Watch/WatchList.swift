@@ -57,10 +57,13 @@ package struct WatchList: Sendable {
     /// - Parameter isNumberDoubted: true if a card has the question's IIN with another first name. The number can then
     ///   be borrowed or mistyped, so it excludes nobody. Called only if the number would exclude somebody.
     package func hits<Failure>(
-        for question: PlainPerson, isNumberDoubted: () throws(Failure) -> Bool = { false }
+        for question: PlainPerson, isNumberDoubted: () throws(Failure) -> Bool
     ) throws(Failure) -> [WatchHit] {
         try WatchQuestion(question: question).hits(among: candidates(for: question), isNumberDoubted: isNumberDoubted)
     }
+
+    /// Returns the hits of a question whose IIN nobody doubts.
+    package func hits(for question: PlainPerson) -> [WatchHit] { hits(for: question) { false } }
 
     /// Returns the result of `hits` without the index, to verify it.
     package func scan(for question: PlainPerson) -> [WatchHit] {
