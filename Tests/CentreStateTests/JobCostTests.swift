@@ -82,6 +82,7 @@ struct JobCostTests {
             try centre.fixture.apply([.own(places.map { _ in centre.fixture.entry(.access(Self.read)) })])
             try centre.fixture.finishDeferredWork()
             try #require(try (0..<2_000).contains { _ in try !maintainColumns() })
+            try #require(try !store.subjects.compareSearches(100))
             return try jobs.mapValues { try steps($0) }
         }
         for (job, small) in costs[0] { #expect(costs[1][job, default: 0] <= small + 100, "\(job)") }

@@ -165,13 +165,9 @@ struct MatterTests {
         }
         #expect(try isPartial() == true)
         let subjects = centre.fixture.store.subjects
-        try subjects.compareSearches(5)
-        #expect(try subjects.conflictList(limit: 9).uncompared == 26)
-        try subjects.compareSearches(50)
-        try centre.send(StoryCard("CR-1", "C1", nil, ["case_no": "75-9"]))
-        #expect(try subjects.conflictList(limit: 9).uncompared == 0, "the card names nobody")
+        #expect(try subjects.conflictList(limit: 9).uncompared == 0, "each request compares twenty")
         try centre.send(.suspect("P1", StatedPerson("", birth: nil, paper: "N7654321")))
-        #expect(try subjects.conflictList(limit: 9).uncompared == 31)
+        #expect(try subjects.conflictList(limit: 9).uncompared == 0, "the card resembles nobody")
     }
 
     @Test(arguments: [true, false])
@@ -190,7 +186,7 @@ struct MatterTests {
         #expect(try subjects.conflictList(limit: 99).pairs.count == 25)
         try centre.decide("W24", "A24", areSame: areSame)
         let listed = try subjects.conflictList(limit: 99)
-        #expect(listed.pairs.count == 24 && listed.uncompared == 5)
+        #expect(listed.pairs.count == 24 && listed.uncompared == 0)
         try subjects.compareSearches(50)
         #expect(try subjects.conflictList(limit: 99).pairs == listed.pairs)
     }
