@@ -207,7 +207,7 @@ import Testing
         let document = try accepted(&desk, example.setting("person.name", .text("Сергеи\u{306}")))
         let name = try #require(document.kind.field(path: "person.name")).number
         #expect(Values(document.values).text(name).map { Array($0.utf8) } == Array("Сергей".utf8))
-        let loose = example.setting("person.name", .text("Сергеq\u{306}"))
+        let loose = example.setting("person.name", .text("Сергей \u{306}"))
         #expect(desk.codes(loose).contains("D003 person.name"))
         if case .refused(let problems) = desk.check(loose) {
             #expect(problems.contains { $0.remedy.en == Spelling.Doubt.looseMark.remedy.en }, "\(problems)")
@@ -218,6 +218,15 @@ import Testing
         let foreign = try accepted(&desk, example.setting("person.name", .text(parted)))
         #expect(
             Values(foreign.values).text(name).map { Array($0.utf8) } == Array("Loë Lôlô-Toçvösü Dvořák".utf8))
+        // Unicode has no composed form for the last letter of the third name.
+        let pairs = [
+            ("T\u{326}a\u{306}ranu", "\u{21A}\u{103}ranu"), ("Nguye\u{302}\u{303}n", "Nguy\u{1EC5}n"),
+            ("Ade\u{301}\u{323}", "Ad\u{1EB9}\u{301}"), ("\u{1112}\u{1161}\u{11AB}", "\u{D55C}"),
+        ]
+        for (written, stored) in pairs {
+            let card = try accepted(&desk, example.setting("person.name", .text(written)))
+            #expect(Values(card.values).text(name).map { Array($0.utf8) } == Array(stored.utf8))
+        }
     }
 
     @Test func aConditionIsFalseWithoutTheFieldThatItNeeds() throws {

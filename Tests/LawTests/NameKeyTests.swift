@@ -1,7 +1,7 @@
 import Law
 import Testing
 
-/// Keys of names by which persons are recognised (`spell`, `father`) and found (`sound`).
+/// Keys of names by which persons are found.
 @Suite struct NameKeyTests {
     @Test(arguments: [
         "Ләззат Ляззат Lyazzat", "Жүсіп Юсуп Жусуп Yusup", "Ербол Yerbol Erbol", "Тұрсын Турсун Tursyn",
@@ -13,6 +13,7 @@ import Testing
         "Иванов Ива\u{301}нов", "Әсел Əсел əсел", "Сафронов Cафронов Сафр0нов",
         // Fonts from before Unicode.
         "Қайрат Ќайрат", "Нұрлан Нўрлан", "Жүніс Жїніс", "Мағжан Маѓжан", "Сәуле Сјуле", "Заїка Заика",
+        "Wałęsa Walesa", "Sørensen Sorensen", "Dvořák Dvor\u{30C}a\u{301}k Dvorak", "ბერიძე Беридзе Beridze",
     ])
     func theUsualSpellingsOfANameAreOneName(row: String) {
         let names = row.split(separator: " ").map(String.init)
@@ -65,6 +66,24 @@ import Testing
     @Test func papersAreComparedByTheirLettersAndDigits() {
         #expect(PartyIdentity.paper("№ 012345678") == "012345678")
         #expect(PartyIdentity.paper("а 1000-001") == "A1000001")
+    }
+
+    @Test func aNameWithoutALatinReadingHasKeysOfItsOwn() {
+        let names = ["李", "王", "丸山", "김", "محمد", "כהן"]
+        for key in [Names.spell, Names.fold, Names.father] { #expect(names.map(key) == names) }
+        #expect(names.flatMap(Names.words) == names)
+    }
+
+    @Test func aDecomposedInitialIsNoWord() {
+        #expect(!Names.hasWord("И\u{306}.") && Names.words("И\u{306}.").isEmpty)
+    }
+
+    @Test(arguments: [("Şahin", "Sahin"), ("Kovač", "Kovac"), ("C\u{327}elik", "Celik")])
+    func aLetterWithAnAccentIsFoundWithoutIt(written: String, plain: String) {
+        func keys(_ surname: String) -> Set<String> {
+            Set([Names.key(surname: surname, name: "Ali")] + Names.otherKeys(surname: surname, name: "Ali"))
+        }
+        #expect(!keys(written).isDisjoint(with: keys(plain)))
     }
 
     @Test func aNameIsFoundDespiteItsEndingAndMostMistakes() {

@@ -26,7 +26,9 @@ enum Arrows {
     ]
 
     /// Libraries that compute, too. A pure module imports no others. `Alphabets` wraps the Unicode part of Foundation.
-    static let pureLibraries: Set<String> = ["Alphabets", "Crypto", "CryptoExtras", "CZlib", "LawData"]
+    static let pureLibraries: Set<String> = [
+        "Alphabets", "Crypto", "CryptoExtras", "CZlib", "LawData", "Synchronization",
+    ]
 
     /// Libraries, each with the only modules that may import it.
     static let owners: [String: Set<String>] = [

@@ -18,7 +18,10 @@ package enum Alphabets {
 
     /// Returns the text in composed form (NFC). Canonically equal texts have the same composed form.
     package static func composed(_ text: String) -> String {
-        text.unicodeScalars.allSatisfy(isStable) ? text : text.precomposedStringWithCanonicalMapping
+        // Most texts have only Latin letters, whose bytes are below CC, and Cyrillic ones, which begin with D0…D4.
+        let isPlain = text.utf8.withContiguousStorageIfAvailable { $0.allSatisfy { $0 < 0xCC || $0 &- 0xD0 <= 4 } }
+        if isPlain == true || text.unicodeScalars.allSatisfy(isStable) { return text }
+        return text.precomposedStringWithCanonicalMapping
     }
 
     /// Returns the transliteration of a text, or the text itself if the library lacks the rules.

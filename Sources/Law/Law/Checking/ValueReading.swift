@@ -247,16 +247,19 @@ struct ValueReader {
     private func free(
         _ text: UnsafeBufferPointer<UInt8>, limit: Int, _ manner: Damage.Manner
     ) throws(ValueProblem) -> Value? {
-        // Each letter has one byte that is no continuation byte.
-        guard text.count <= limit || text.count(where: { $0 & 0xC0 != 0x80 }) <= limit else {
+        let signs = TextSigns(of: text)
+        // Each scalar has one byte that is no continuation byte. Up to four scalars compose to one letter.
+        let maxScalars = signs.contains(.combining) ? 4 * limit : limit
+        guard text.count <= maxScalars || text.count(where: { $0 & 0xC0 != 0x80 }) <= maxScalars else {
             throw ValueProblem(.outOfLimits)
         }
-        let signs = TextSigns(of: text)
         if let damage = Damage.found(in: text, signs, manner) { throw ValueProblem(.damaged, .damage(damage)) }
         if Spelling.isNull(text) { return nil }
         let string = String(decoding: text, as: UTF8.self)
         guard signs.contains(.combining) else { return .text(string) }
-        guard let composed = Composition.composed(string) else { throw ValueProblem(.outOfLimits, .looseMark) }
+        let composed = Composition.composed(string)
+        guard composed.unicodeScalars.count <= limit else { throw ValueProblem(.outOfLimits) }
+        if Composition.hasLooseMark(composed) { throw ValueProblem(.outOfLimits, .looseMark) }
         return .text(composed)
     }
 

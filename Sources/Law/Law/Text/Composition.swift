@@ -1,54 +1,36 @@
-/// Brings text to composed form (NFC), for the letters of names and addresses in Kazakhstan.
+import Alphabets
+
+/// Brings text to the form in which cards store it.
 ///
 /// Some keyboards and systems send `й` as `и` with a combining breve. Readers see the same text, but the store would
-/// see another. So texts are composed once, at intake. Encyclopedias mark the stress of a name, `Ива́нов`, which is
-/// left out. Other marks that the table below does not have are refused.
+/// see another. So texts are composed (NFC) once, at intake.
 enum Composition {
-    /// Returns the composed text, or nil if a combining mark cannot be composed.
-    static func composed(_ text: String) -> String? {
-        guard text.unicodeScalars.contains(where: { isMark($0) }) else { return text }
+    /// Returns the composed text without stress marks, which encyclopedias put on Cyrillic vowels: `Ива́нов`.
+    static func composed(_ text: String) -> String {
+        let composed = Alphabets.composed(text)
+        guard composed.utf8.contains(0xCC), composed.unicodeScalars.contains(stress) else { return composed }
         var scalars = String.UnicodeScalarView()
-        var last: Unicode.Scalar?
-        for scalar in text.unicodeScalars {
-            if isMark(scalar) {
-                guard let base = last else { return nil }
-                if let whole = pairs[UInt64(base.value) << 32 | UInt64(scalar.value)] {
-                    last = whole
-                } else if scalar != stress || !cyrillicVowels.contains(base) {
-                    return nil
-                }
-            } else {
-                if let last { scalars.append(last) }
-                last = scalar
-            }
+        for scalar in composed.unicodeScalars {
+            if scalar == stress, let last = scalars.last, cyrillicVowels.contains(last) { continue }
+            scalars.append(scalar)
         }
-        if let last { scalars.append(last) }
-        return String(scalars)
+        return Alphabets.composed(String(scalars))
     }
 
-    private static func isMark(_ scalar: Unicode.Scalar) -> Bool {
-        (0x300...0x36F).contains(scalar.value)
+    /// True if an accent of a composed text follows no letter. An accent on a letter is valid even if Unicode has no
+    /// composed form for the pair, as for the Yoruba `ẹ́`.
+    static func hasLooseMark(_ text: String) -> Bool {
+        var isAfterLetter = false
+        for scalar in text.unicodeScalars {
+            if !(0x300...0x36F).contains(scalar.value) {
+                isAfterLetter = Letters.isLetter(scalar)
+            } else if !isAfterLetter {
+                return true
+            }
+        }
+        return false
     }
 
     private static let stress: Unicode.Scalar = "\u{301}"
-    private static let cyrillicVowels = Set("аәеёиіоөуұүыэюяАӘЕЁИІОӨУҰҮЫЭЮЯ".unicodeScalars)
-
-    private static let pairs: [UInt64: Unicode.Scalar] = {
-        let table: [(Unicode.Scalar, String, String)] = [
-            ("\u{306}", "иИуУaAgGuU", "йЙўЎăĂğĞŭŬ"), ("\u{308}", "еЕиИaAoOuUeEiIyY", "ёЁӥӤäÄöÖüÜëËïÏÿŸ"),
-            ("\u{301}", "гГкКaAoOuUnNiIgGeEyYcCsSzZ", "ѓЃќЌáÁóÓúÚńŃíÍǵǴéÉýÝćĆśŚźŹ"),
-            ("\u{304}", "иИуУuUaAeE", "ӣӢӯӮūŪāĀēĒ"),
-            ("\u{303}", "nNaAoO", "ñÑãÃõÕ"), ("\u{327}", "sScC", "şŞçÇ"), ("\u{300}", "aAeEiIoOuU", "àÀèÈìÌòÒùÙ"),
-            ("\u{302}", "aAeEiIoOuU", "âÂêÊîÎôÔûÛ"), ("\u{30C}", "cCsSzZrRnNeE", "čČšŠžŽřŘňŇěĚ"),
-            ("\u{30A}", "aAuU", "åÅůŮ"),
-            ("\u{307}", "IzZeE", "İżŻėĖ"), ("\u{328}", "aAeEiIuU", "ąĄęĘįĮųŲ"), ("\u{30B}", "oOuU", "őŐűŰ"),
-        ]
-        var pairs: [UInt64: Unicode.Scalar] = [:]
-        for (mark, bases, wholes) in table {
-            for (base, whole) in zip(bases.unicodeScalars, wholes.unicodeScalars) {
-                pairs[UInt64(base.value) << 32 | UInt64(mark.value)] = whole
-            }
-        }
-        return pairs
-    }()
+    private static let cyrillicVowels = Set("аәеёєиіїоөуұүыэюяАӘЕЁЄИІЇОӨУҰҮЫЭЮЯ".unicodeScalars)
 }

@@ -141,7 +141,7 @@ package enum Damage: Hashable, Sendable {
 struct TextSigns: OptionSet {
     let rawValue: UInt8
 
-    /// The text can contain U+0300…U+036F (lead bytes CC and CD).
+    /// Composition can change the text: it has accents, Greek, or a script after Cyrillic (lead bytes CC…CF, D6…).
     static let combining = TextSigns(rawValue: 1)
     static let question = TextSigns(rawValue: 2)
     /// The text can contain U+FFFD (lead byte EF).
@@ -155,7 +155,8 @@ struct TextSigns: OptionSet {
     init(of text: UnsafeBufferPointer<UInt8>) {
         var found: UInt8 = 0
         for byte in text {
-            found |= (byte & 0xFE == 0xCC ? 1 : 0) | (byte == 0x3F ? 2 : 0) | (byte == 0xEF ? 4 : 0)
+            found |= byte & 0xFC == 0xCC || byte >= 0xD6 ? 1 : 0
+            found |= (byte == 0x3F ? 2 : 0) | (byte == 0xEF ? 4 : 0)
         }
         rawValue = found
     }

@@ -88,7 +88,7 @@ package enum LookAlikes {
 
     /// Returns the text with each word in one alphabet, that of most of its letters. The Latin C in `Cафронов` becomes
     /// Cyrillic. A zero among Cyrillic letters becomes О.
-    static func unified(_ text: String) -> String {
+    package static func unified(_ text: String) -> String {
         var joined = String.UnicodeScalarView()
         for word in text.unicodeScalars.split(omittingEmptySubsequences: false, whereSeparator: { $0 == " " }) {
             if !joined.isEmpty { joined.append(" ") }

@@ -1,3 +1,5 @@
+import Alphabets
+
 /// A set of rules that turns names into search keys. Changed rules get a new number, because an index stores by which
 /// rules it was made.
 package enum NameFold: Int, Hashable, Sendable {
@@ -23,6 +25,7 @@ extension Names {
 
     /// - Parameter own: `key(surname:name:)` of the name.
     static func otherKeys(surname: String, name: String, than own: String) -> [String] {
+        let (surname, name) = (Alphabets.composed(surname), Alphabets.composed(name))
         let isAmbiguous = isAmbiguous(surname) || isAmbiguous(name)
         guard isAmbiguous || NameSpellings.hasSeveral(surname) || NameSpellings.hasSeveral(name) else { return [] }
         var keys: [String] = []

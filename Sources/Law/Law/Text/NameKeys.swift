@@ -1,9 +1,11 @@
-// Keys by which persons are recognised and found. The centre stores hashes of these keys, so a change of a key needs a
+import Alphabets
+
+// Wide keys, by which persons are found. The centre stores hashes of these keys, so a change of a key needs a
 // migration step that derives all subjects again.
 
 extension Names {
-    /// Returns a key that is equal for the usual spellings of one name: Ләззат, Ляззат and Lyazzat. It has only the
-    /// letters A–Z, and is empty for a word that is no name.
+    /// Returns a key that is equal for the usual spellings of one name: Ләззат, Ляззат and Lyazzat. Different names
+    /// can have it, too. It is empty for a word that is no name.
     package static func spell(_ name: String) -> String {
         let key = spelled(name)
         return isMissing(name, key) ? "" : text(key)
@@ -84,9 +86,9 @@ extension Names {
     /// True if the text has more than initials.
     package static func hasWord(_ text: String) -> Bool {
         var length = 0
-        for scalar in text.unicodeScalars {
+        for scalar in Composition.composed(text).unicodeScalars {
             length = isBetweenWords(scalar) ? 0 : length + 1
-            if length > 1 { return true }
+            if length > 1 || Letters.isSyllable(scalar) { return true }
         }
         return false
     }
@@ -98,7 +100,8 @@ extension Names {
     /// Returns the words of a text with names, such as the halves of a joint surname. Initials are no words, and the
     /// "оглы" of a father's name is none.
     package static func words(_ text: String) -> [String] {
-        let words = text.unicodeScalars.split(whereSeparator: isBetweenWords).filter { $0.count > 1 }
+        let words = Composition.composed(text).unicodeScalars.split(whereSeparator: isBetweenWords)
+            .filter { $0.count > 1 || $0.contains(where: Letters.isSyllable) }
         if words.isEmpty || isMissing(text) { return [] }
         if words.count == 1 { return [String(String.UnicodeScalarView(words[0]))] }
         return words.map { String(String.UnicodeScalarView($0)) }.filter { !fatherEndings.contains(sounds(of: $0)) }
@@ -113,7 +116,7 @@ extension Names {
     }
 
     private static let missingKeys = Set(missing.map(spelled))
-    private static let missing = Spelling.unknownWords.union([
+    static let missing = Spelling.unknownWords.union([
         "нет", "нет данных", "не указано", "не указан", "не указана", "не имеет", "отсутствует", "без имени",
         "без фамилии", "без отчества", "б/н", "б/и", "б/о", "н/д", "н/у", "жоқ", "көрсетілмеген", "аты жоқ",
         "әкесінің аты жоқ", "none", "null", "n/a", "no name", "xxx", "ххх",
@@ -125,11 +128,28 @@ extension Names {
         NameStems.common(unrounded(sounds(of: name)))
     }
 
+    /// Returns a composed name whose words have one alphabet each. A keyboard in the wrong layout leaves a Latin C in
+    /// Сафронов.
+    static func unmixed(_ name: String) -> String {
+        let name = Alphabets.composed(name)
+        var (hasLatinOrDigit, hasCyrillic) = (false, false)
+        for byte in name.utf8 {
+            switch byte {
+            case 0x30...0x39, 0x41...0x5A, 0x61...0x7A: hasLatinOrDigit = true
+            case 0xD0...0xD4: hasCyrillic = true
+            default: continue
+            }
+        }
+        return hasCyrillic && hasLatinOrDigit ? LookAlikes.unified(name) : name
+    }
+
     /// Returns the key of a stem, before stems are compared.
     static func stem(_ name: String) -> [Unicode.Scalar] { unrounded(sounds(of: name)) }
 
-    private static func text(_ key: [Unicode.Scalar]) -> String {
-        String(decoding: key.map { UInt8(truncatingIfNeeded: $0.value) }, as: UTF8.self)
+    static func text(_ key: [Unicode.Scalar]) -> String {
+        key.allSatisfy { $0.isASCII }
+            ? String(decoding: key.map { UInt8(truncatingIfNeeded: $0.value) }, as: UTF8.self)
+            : String(String.UnicodeScalarView(key))
     }
 
     /// Endings of patronymics as sounds: ович, евич, овна, евна, инична, ична, ұлы, уулу, қызы, оғлы, oğlu.
@@ -142,9 +162,9 @@ extension Names {
         words.split(separator: " ").map { Array($0.unicodeScalars) }
     }
 
-    /// Returns the sounds of a name as letters A–Z.
+    /// Returns the sounds of a name as letters A–Z. Letters without a Latin reading stay.
     private static func sounds(of name: String) -> [Unicode.Scalar] {
-        let joined = NameLetters.joined(NameLetters.read(name))
+        let joined = NameSounds.joined(NameSounds.read(name))
         var sounds: [Unicode.Scalar] = []
         sounds.reserveCapacity(joined.count)
         for (place, letter) in joined.enumerated() {
@@ -177,53 +197,50 @@ extension Names {
 
 extension [Unicode.Scalar] {
     /// Returns true if the letters end with these, and at least `least` letters stand before them.
-    fileprivate func ends(with ending: [Unicode.Scalar], after least: Int) -> Bool {
+    func ends(with ending: [Unicode.Scalar], after least: Int) -> Bool {
         count - ending.count >= least && self[(count - ending.count)...].elementsEqual(ending)
     }
 }
 
-/// Letters of Kazakh, Russian, Ukrainian, Uzbek, Tajik, Kyrgyz, Uighur, Azerbaijani and Latin spellings, as sounds.
-enum NameLetters {
+/// Reads the letters of a name as the sounds of its wide keys.
+private enum NameSounds {
     /// Returns one sign for each letter: its sound A–Z, or a small letter if the sound depends on the neighbours.
     /// Stress marks, apostrophes and other signs are left out.
     static func read(_ name: String) -> [Unicode.Scalar] {
-        var (hasLatin, hasCyrillic, hasDigit) = (false, false, false)
-        for scalar in name.unicodeScalars {
-            switch scalar.value {
-            case 0x30...0x39: hasDigit = true
-            case 0x41...0x5A, 0x61...0x7A: hasLatin = true
-            case 0x400...0x52F: hasCyrillic = true
-            default: continue
+        let name = Names.unmixed(name)
+        guard name.unicodeScalars.contains(where: OldKazakhFonts.mayHaveDrawn) else {
+            return Letters.read(name).map(sign)
+        }
+        // Fonts from before Unicode drew Kazakh letters at the codes of these letters.
+        return name.unicodeScalars.flatMap { letter -> [Unicode.Scalar] in
+            switch letter {
+            case "ї", "Ї": ["i"]
+            case "ј", "Ј": ["j"]
+            case "ѕ", "Ѕ", "њ", "Њ": ["N"]
+            case "љ", "Љ": ["U"]
+            case "ћ", "Ћ": ["K"]
+            default: Letters.read(String(letter)).map(sign)
             }
         }
-        // A keyboard in the wrong layout leaves a Latin C in Сафронов.
-        let plain = hasCyrillic && (hasLatin || hasDigit) ? LookAlikes.unified(name) : name
-        var letters: [Unicode.Scalar] = []
-        letters.reserveCapacity(name.utf8.count)
-        for scalar in plain.unicodeScalars where scalar.value < table.count && table[Int(scalar.value)] != 0 {
-            letters.append(Unicode.Scalar(table[Int(scalar.value)]))
-        }
-        return letters
     }
 
-    /// The sign of each letter; 0 for signs that are no letters. Some letters are here because fonts from before
-    /// Unicode drew Kazakh letters at their codes.
-    private static let table: [UInt8] = {
-        var table = [UInt8](repeating: 0, count: 0x530)
-        let groups: [(letters: String, sign: Unicode.Scalar)] = [
-            ("аәaáäăàâāəã", "A"), ("бb", "B"), ("вvw", "V"), ("гғgğǵґѓ", "G"), ("дd", "D"), ("еёэєeéèêë", "E"),
-            ("жҗҷҹj", "J"), ("зzžż", "Z"), ("иіыӣiıíî", "I"), ("йyý", "Y"), ("кқхһҳќћkq", "K"), ("лl", "L"),
-            ("мm", "M"), ("нңѕњnñŋń", "N"), ("оөуұүўӯљouöóôüúûūõ", "U"), ("пp", "P"), ("рr", "R"), ("сцsš", "S"),
-            ("тt", "T"), ("фf", "F"), ("чшщcçčş", "C"), ("h", "h"), ("x", "x"), ("я", "a"), ("ю", "u"), ("ьъ", "b"),
-            ("ї", "i"), ("ј", "j"),
-        ]
-        for (letters, sign) in groups {
-            for letter in (letters + letters.uppercased()).unicodeScalars {
-                table[Int(letter.value)] = UInt8(truncatingIfNeeded: sign.value)
-            }
+    private static func sign(of reading: Unicode.Scalar) -> Unicode.Scalar {
+        switch reading {
+        case "h", "x": reading
+        case "o": "U"
+        case "q", "х": "K"
+        case "w": "V"
+        case "a"..."z": Unicode.Scalar(UInt8(reading.value - 32))
+        case "ж": "J"
+        case "ц": "S"
+        case "ч", "ш", "щ", "ç", "ş": "C"
+        case "ы": "I"
+        case "ю": "u"
+        case "я": "a"
+        case "ь": "b"
+        default: reading
         }
-        return table
-    }()
+    }
 
     /// Replaces letters that together have one sound, and letters whose sound depends on their neighbours.
     static func joined(_ letters: [Unicode.Scalar]) -> [Unicode.Scalar] {

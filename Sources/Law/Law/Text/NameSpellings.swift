@@ -1,3 +1,5 @@
+import Alphabets
+
 /// Reads spellings of Kazakh names in Russian documents and in Latin letters: Ляззат for Ләззат, Бахытжан for Бақытжан,
 /// Yerbol for Ербол. Each spelling gets the search key (`Names.fold`) of the Kazakh name.
 enum NameSpellings {
@@ -6,7 +8,7 @@ enum NameSpellings {
 
     /// Returns true if a name can have several spellings.
     static func hasSeveral(_ name: String) -> Bool {
-        if name.unicodeScalars.contains(where: isAmbiguous) { return true }
+        if Alphabets.composed(name).unicodeScalars.contains(where: isAmbiguous) { return true }
         let key = Array(Names.fold(name).utf8)
         return key.count { $0 == UInt8(ascii: "U") } > 1 || NameStems.kazakh(key) != key
     }
@@ -41,15 +43,15 @@ enum NameSpellings {
         return key
     }
 
-    /// Returns the Latin letters of each reading, as `Names.joined` takes them.
-    private static func readings(of name: String) -> [[UInt8]] {
+    /// Returns the letters of each reading, as `Names.joined` takes them.
+    private static func readings(of name: String) -> [[Unicode.Scalar]] {
         let letters = smallLetters(of: name)
-        var readings: [[UInt8]] = [[]]
+        var readings: [[Unicode.Scalar]] = [[]]
         readings[0].reserveCapacity(name.utf8.count)
         var at = 0
         while at < letters.count {
             guard hasRule(letters[at]) else {
-                for place in readings.indices { Names.append(letters[at], to: &readings[place]) }
+                for place in readings.indices { Letters.append(letters[at], to: &readings[place]) }
                 at += 1
                 continue
             }
@@ -67,15 +69,15 @@ enum NameSpellings {
         return readings
     }
 
-    private static func append(_ sound: String, to reading: inout [UInt8]) {
-        for letter in sound.unicodeScalars { Names.append(letter, to: &reading) }
+    private static func append(_ sound: String, to reading: inout [Unicode.Scalar]) {
+        for letter in sound.unicodeScalars { Letters.append(letter, to: &reading) }
     }
 
     /// Returns the letters in lower case. Russian and English letters need no look into the tables of Unicode.
     private static func smallLetters(of name: String) -> [Unicode.Scalar] {
         var letters: [Unicode.Scalar] = []
         letters.reserveCapacity(name.utf8.count)
-        for letter in name.unicodeScalars {
+        for letter in Alphabets.composed(name).unicodeScalars {
             switch letter {
             case "a"..."z", "а"..."я": letters.append(letter)
             case "A"..."Z", "А"..."Я": letters.append(Unicode.Scalar(letter.value + 32) ?? letter)
@@ -103,7 +105,7 @@ enum NameSpellings {
     /// Returns false for most letters: `sound` returns them unchanged.
     private static func hasRule(_ letter: Unicode.Scalar) -> Bool {
         switch letter {
-        case "a"..."z", "х", "һ", "я", "ю", "ё", "ө", "ö", "н", "ң", "в", "ь", "ъ": true
+        case "a"..."z", "х", "һ", "я", "ю", "ё", "ө", "ö", "н", "ң", "в", "ь", "ъ", "ç", "č", "ş": true
         default: false
         }
     }
@@ -117,6 +119,9 @@ enum NameSpellings {
         case "я" where isAfterConsonant: return Sound("а")
         case "ю" where isAfterConsonant: return Sound("у")
         case "ё": return Sound("е", or: "о")
+        // Turkish Ş is Ш, but a passport writes it as S.
+        case "ş": return Sound("ш", or: "s")
+        case "ç", "č": return Sound("ч", or: "c")
         case "ө", "ö": return Sound("о", or: "у")
         case "н" where next == "г" || next == "ғ", "ң" where next == "г" || next == "ғ": return Sound("н", width: 2)
         case "в" where at > 0 && "аә".unicodeScalars.contains(letters[at - 1]) && isConsonant(next):

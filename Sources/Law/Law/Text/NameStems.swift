@@ -1,4 +1,4 @@
-/// Letter A–Z of a key.
+/// A letter of a key.
 private protocol KeyLetter: Hashable, Sendable {
     var code: UInt32 { get }
 }

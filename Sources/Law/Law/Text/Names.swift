@@ -1,16 +1,16 @@
+import Alphabets
+
 /// Makes the search keys of names. The same name can be written in Kazakh Cyrillic, in Russian Cyrillic and in several
 /// Latin spellings, which get the same key. Different names can get the same key, too, so results are compared again.
 package enum Names {
-    /// Returns the search key of a name: only letters A–Z; empty for a text without letters.
+    /// Returns the search key of a name: letters A–Z, and letters without a Latin reading. It is empty for a
+    /// text without letters.
     ///
     /// 1. Each letter becomes its Latin group (`қ`, `к`, `q`, `k` → K; `ә`, `а`, `a` → A; `ұ`, `ү`, `у`, `u` → U, …).
     /// 2. Latin pairs become one letter (`zh` → J, `kh` → H, `gh` → G, `iy`, `yi` → I, …).
     /// 3. Soft and hard signs are removed, and doubled letters become one.
     package static func fold(_ name: String) -> String {
-        var key: [UInt8] = []
-        key.reserveCapacity(name.utf8.count)
-        for scalar in name.unicodeScalars { append(scalar, to: &key) }
-        return String(decoding: joined(key), as: UTF8.self)
+        String(decoding: joined(Letters.read(name)), as: UTF8.self)
     }
 
     /// Returns the key of surname and name. Terms of the domains `name` and `name+birth` begin with this key.
@@ -18,39 +18,33 @@ package enum Names {
         fold(surname) + "|" + fold(name)
     }
 
-    /// Appends the Latin letters of a letter. `joined` then makes a search key of them.
-    static func append(_ scalar: Unicode.Scalar, to key: inout [UInt8]) {
-        guard scalar.value < table.count else { return }
-        let letters = table[Int(scalar.value)]
-        if letters & 0xFF != 0 { key.append(UInt8(letters & 0xFF)) }
-        if letters >> 8 != 0 { key.append(UInt8(letters >> 8)) }
-    }
-
-    /// The Latin letters for each scalar: one or two, the first in the low byte.
-    private static let table: [UInt16] = {
-        var table = [UInt16](repeating: 0, count: 0x530)
-        for letter in 0x41...0x5A {
-            table[letter] = UInt16(letter)
-            table[letter + 32] = UInt16(letter)
-        }
-        let groups: [(String, String)] = [
-            ("аАәӘáÁäÄăĂàÀâÂāĀ", "A"), ("бБ", "B"), ("вВ", "V"), ("гГғҒğĞǵǴ", "G"), ("дД", "D"),
-            ("еЕёЁэЭéÉèÈêÊ", "E"), ("жЖ", "J"), ("зЗžŽżŻ", "Z"), ("иИйЙіІыЫıİíÍîÎ", "I"), ("кКқҚ", "K"),
-            ("лЛ", "L"), ("мМ", "M"), ("нНңҢñÑŋŊńŃ", "N"), ("оОөӨöÖóÓôÔ", "O"), ("пП", "P"), ("рР", "R"),
-            ("сСцЦšŠ", "S"), ("тТ", "T"), ("уУұҰүҮūŪüÜúÚûÛ", "U"), ("фФ", "F"), ("хХһҺ", "H"), ("чЧçÇčČ", "CH"),
-            ("шШщЩşŞ", "SH"), ("юЮ", "IU"), ("яЯ", "IA"),
-        ]
-        for (letters, latin) in groups {
-            let bytes = Array(latin.utf8)
-            for letter in letters.unicodeScalars {
-                table[Int(letter.value)] = UInt16(bytes[0]) | (bytes.count > 1 ? UInt16(bytes[1]) << 8 : 0)
+    /// Returns the readings of letters as UTF-8, with Latin capitals for all sounds.
+    private static func capitals(of readings: [Unicode.Scalar]) -> [UInt8] {
+        var letters: [UInt8] = []
+        letters.reserveCapacity(readings.count + 4)
+        for reading in readings {
+            switch reading {
+            case "a"..."z": letters.append(UInt8(reading.value - 32))
+            case "ж": letters.append(UInt8(ascii: "J"))
+            case "х": letters.append(UInt8(ascii: "H"))
+            case "ц": letters.append(UInt8(ascii: "S"))
+            case "ч", "ç": letters += "CH".utf8
+            case "ш", "щ", "ş": letters += "SH".utf8
+            case "ы": letters.append(UInt8(ascii: "I"))
+            case "ю": letters += "IU".utf8
+            case "я": letters += "IA".utf8
+            case "ь": continue
+            default: letters += reading.utf8
             }
         }
-        return table
-    }()
+        return letters
+    }
 
     /// Replaces Latin pairs for one sound by one letter, and doubled letters by one.
-    static func joined(_ letters: [UInt8]) -> [UInt8] {
+    ///
+    /// - Parameter readings: a result of `Letters.read`.
+    static func joined(_ readings: [Unicode.Scalar]) -> [UInt8] {
+        let letters = capitals(of: readings)
         var key: [UInt8] = []
         key.reserveCapacity(letters.count)
         var at = 0
@@ -71,7 +65,7 @@ package enum Names {
             default: break
             }
             // A letter equal to the one before is dropped. So `iy`, `yi` and `ii` become I.
-            if key.last != folded { key.append(folded) }
+            if key.last != folded || folded >= 0x80 { key.append(folded) }
             at += width
         }
         return key

@@ -16,7 +16,7 @@ package enum Spelling {
         /// A time without an offset, from before the whole country had the same one. The region is not known, or its
         /// clocks showed the time twice.
         case noOffset
-        /// A combining mark that makes no letter, such as a breve over `q`.
+        /// A combining mark that follows no letter, such as a breve over a digit.
         case looseMark
     }
 
