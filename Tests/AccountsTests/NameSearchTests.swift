@@ -19,6 +19,16 @@ struct NameSearchTests {
         #expect(search.match(card) == expected && search.finds(card) == (expected > .none))
     }
 
+    @Test(arguments: [
+        ("Кузнецова Лариса", "KUZNETCOVA LARISA"), ("Валенса Лукаш", "Walesa Lukasz"), ("Чжао Цзюань", "ZHAO JUAN"),
+        ("ბერიძე გიორგი", "ბერიძე გიორგი"),
+    ])
+    func theBirthDateFindsAnySpelling(stated: String, asked: String) {
+        let search = NameSearch(PartyIdentity(asked + " - 1890-05-21"))
+        let own = PartyIdentity(stated + " - 1890-05-21")
+        #expect(search.finds(own) && search.match(own) >= .approximate && !search.finds(card))
+    }
+
     @Test(arguments: ["Ким - - -", "- Жанель - -", "- - Болатовна -", "- - - 1890-05-21"])
     func aCorrectionOfOneFactIsACandidate(correction: String) {
         let keys = NameSearch.keys(of: PartyIdentity(correction), isCorrection: true)

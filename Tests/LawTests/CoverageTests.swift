@@ -59,6 +59,9 @@ import Testing
         "V114": .init(
             fires: "RuleTests.aPersonOfAListWithoutNumberAndBirthDateIsAcceptedWithAWarning",
             quiet: "RuleTests.aPersonOfAListWithoutNumberAndBirthDateIsAcceptedWithAWarning"),
+        "V115": .init(
+            fires: "RuleTests.aNoticeThatNoQuestionFindsAsksForASpelling",
+            quiet: "RuleTests.aNoticeThatNoQuestionFindsAsksForASpelling"),
         "V808": .init(
             fires: "ReadyFigureTests.aFigureOfAWrongPeriodOrPartIsRefused",
             quiet: "ReadyFigureTests.aFigureOfAWrongPeriodOrPartIsRefused"),
@@ -87,10 +90,10 @@ import Testing
             quiet: "FiledReportsTests.aReportIsFiledAndRevised"),
     ]
 
-    /// The codes of the 112 numbered rules.
+    /// The codes of the 113 numbered rules.
     static let numbered: [String] =
         [
-            (0, 19), (100, 114), (200, 217), (300, 308), (400, 412), (500, 506), (600, 607), (700, 712), (800, 811),
+            (0, 19), (100, 115), (200, 217), (300, 308), (400, 412), (500, 506), (600, 607), (700, 712), (800, 811),
             (900, 906),
         ]
         .flatMap { family, last in (family + 1...last).map { "V" + String(1000 + $0).dropFirst() } }
@@ -160,7 +163,7 @@ import Testing
 
     @Test func everyNumberedRuleIsAppliedOrSaysWhyNot() throws {
         let edition = try Catalogue.embedded().newest
-        #expect(Self.numbered.count == 112)
+        #expect(Self.numbered.count == 113)
         let concerned = Set(
             edition.kinds.flatMap { $0.rules.map(\.code) } + edition.nationalTests.map(\.code)
                 + EngineRule.all.map(\.code))

@@ -89,6 +89,20 @@ import Testing
         #expect(document.warnings.allSatisfy { $0.severity == .warning && !$0.message.kk.isEmpty })
     }
 
+    @Test(arguments: [("ბერიძე", "გიორგი"), ("王", "伟"), ("حسن", "محمد")])
+    func aNoticeThatNoQuestionFindsAsksForASpelling(surname: String, name: String) throws {
+        var desk = try Desk()
+        let example = try desk.example("WN-1")
+        let removed = ["iin", "patronymic", "previous_names", "id_document"]
+        let card = removed.reduce(example) { $0.setting("person." + $1, nil) }
+            .setting("person.no_iin_reason", .text("FOREIGN")).setting("person.surname", .text(surname))
+            .setting("person.name", .text(name))
+        #expect(desk.codes(card).contains("V115") && !desk.codes(card).contains("V107"))
+        #expect(!desk.codes(card.setting("person.surname_orig", .text("BERIDZE"))).contains("V115"))
+        #expect(!desk.codes(card.setting("person.iin", .text("850707100017"))).contains("V115"))
+        #expect(!desk.codes(example).contains("V115"))
+    }
+
     /// V114: the decision about one person of a list would change no account entry.
     @Test func aPersonOfAListWithoutNumberAndBirthDateIsAcceptedWithAWarning() throws {
         var desk = try Desk()

@@ -26,6 +26,7 @@ struct PersonQuestionTests {
         request(nil, "Олег", birth: "1985-07-07"), request("Ким Олег"), request(document: "N1234567"),
         request("Ким", document: "N1234567"), request(iin: "850707100017"), request("Ким", "О.", birth: "1985-07-07"),
         request("Ким", "О.", "Иванович"), request("Ю", "Олег"), request("Ким", "О."), request("Ким О."),
+        request("ბერიძე", "გიორგი"), request("Ким", "Олег", "нет"), request("Ким", "Олег", "—", birth: " "),
         request("Ким", birth: "1985"), request(iin: "850707100017", "Ким"),
         request(iin: "850707100017", "Ким", "Олег", "Иванович", birth: "1985-07-07", document: "N1234567"),
     ])
@@ -36,17 +37,51 @@ struct PersonQuestionTests {
         (request(birth: "1985-07-07"), "surname"),
         (request("-", birth: "1985-07-07"), "surname"), (request("Ким", "Олег", birth: "7.7.85"), "birth"),
         (request(document: "б/н"), "document"), (request("Ким", document: "000000"), "document"),
-        (request(iin: "850707100018", "Ким", "Олег"), "iin"), (request(), "iin"),
+        (request(iin: "850707100018", "Ким", "Олег"), "iin"), (request(), "iin"), (request(iin: " ", ""), "iin"),
+        (request("12345", "678", birth: "1985-07-07"), "surname"), (request("Ким", "???", birth: "1985"), "name"),
+        (request("неизвестно", "нет", birth: "1985-07-07"), "surname"), (request("Ахмет*", "Олег"), "surname"),
+        (request("Ким", "Олег", "N1234567"), "patronymic"), (request("Ким Олег 850707100017"), "surname"),
+        (request("Ким", "Олег", birth: "2099-07-07"), "birth"), (request("Ким", "Олег", birth: "2099"), "birth"),
+        (request("Ким", "Олег", birth: "1085-07-07"), "birth"), (request("Ким Олег 31.02.1985"), "birth"),
+        (request("Ким Олег 07.07.1985", birth: "1986-07-07"), "birth"), (request(document: "123456789"), "document"),
+        (request(String(repeating: "Ким ", count: 100), "Олег"), "surname"),
+        (request("Ким", String(repeating: "а", count: 600)), "name"),
     ])
     func anIncompleteQuestionNamesTheMissingFact(request: PersonFindRequest, field: String) {
         let error = #expect(throws: NodeError.self) { _ = try SubjectQuery(request) }
         #expect(error?.field == field)
     }
 
-    @Test func aWholeNameCanStandInEitherField() throws {
-        let query = SubjectQuery.name(surname: "Олег Ким", name: "", birth: nil)
-        #expect(try SubjectQuery(Self.request("Олег Ким")) == query)
-        #expect(try SubjectQuery(Self.request(nil, "Олег Ким")) == query)
+    @Test(arguments: [
+        request("Ким Олег", birth: "1985-07-07"), request(nil, "Ким Олег", birth: "1985-07-07"),
+        request(nil, nil, "Ким,\u{A0}Олег", birth: "07.07.1985"), request("Ким Олег, 07.07.1985 г.р."),
+        request(nil, "07.07.1985 Ким\u{200B} Олег", birth: "1985"),
+    ])
+    func aWholeNameCanStandInAnyField(request: PersonFindRequest) throws {
+        let party = try SubjectQuery(request).party
+        #expect(party.name == .init(surname: "Ким Олег", name: "", patronymic: ""))
+        #expect(party.birthDay == Day(text: "1985-07-07"))
+    }
+
+    @Test func aDecomposedLetterIsComposed() throws {
+        let name = try #require(try SubjectQuery(Self.request("Заи\u{306}цев", "Илья")).party.name)
+        #expect(name.surname.unicodeScalars.elementsEqual("Зайцев".unicodeScalars))
+    }
+
+    @Test(arguments: ["ТОО «Ак Бидай»", "ТОО Строй 2000", "АО «Фирма 21»"])
+    func theNameOfAnOrganisationCanStandInTheSurname(name: String) throws {
+        let bin = "960440000016"
+        var request = Self.request(name)
+        #expect(try SubjectQuery(request).party.entityNames == [name])
+        request.bin = bin
+        #expect(try SubjectQuery(request) == .organisation(name: name, bin: bin))
+        (request.surname, request.organisation) = (nil, name)
+        #expect(try SubjectQuery(request) == .organisation(name: name, bin: bin))
+        request.birth = "1985"
+        #expect(throws: NodeError.self) { _ = try SubjectQuery(request) }
+        (request.birth, request.organisation) = (nil, "«»")
+        let error = #expect(throws: NodeError.self) { _ = try SubjectQuery(request) }
+        #expect(error?.field == "organisation")
     }
 
     private static func pair(_ first: UInt64, _ second: UInt64) -> CentreSubjects.Conflict {

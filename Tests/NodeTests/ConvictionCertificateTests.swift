@@ -153,6 +153,35 @@ struct ConvictionCertificateTests {
         try await nodes.close()
     }
 
+    @Test(arguments: [("Зайцев", "Илья", "Zaitcev", "Ilia"), ("Хасенов", "Марат", "Касенов", "Марат")])
+    func aSimilarNameWaitsForARuling(surname: String, name: String, ownSurname: String, ownName: String) async throws {
+        let nodes = try await JoinedNodes()
+        let (catalogue, iin) = (nodes.node.catalogue.newest, "850707100017")
+        func card(_ kind: String, _ surname: String, _ name: String) throws -> String {
+            let edits = [("Әбдірахманов", surname), ("Абдрахманов", surname), ("Қайрат", name), ("Кайрат", name)]
+            return edits.reduce(try #require(catalogue.kind(kind)).example) { $0.replacing($1.0, with: $1.1) }
+        }
+        let verdict = try card("CT-1", surname, name).replacing("039911225", with: "039911226")
+            .replacing(#""iin":"\#(iin)""#, with: #""no_iin_reason":"FOREIGN""#)
+        for card in [verdict, try card("AD-1", ownSurname, ownName)] {
+            try await nodes.register(cards: [card])
+            try await nodes.untilAccountsAreDerived()
+            let refusal = await #expect(throws: NodeError.self) {
+                _ = try await nodes.certificate(iin, ownSurname, ownName, "1985-07-07")
+            }
+            #expect(refusal?.code == .conflict)
+        }
+        let query = SubjectQuery.name(surname: ownSurname, name: ownName, birth: Day(text: "1985-07-07"), iin: iin)
+        let pair = try nodes.service.persons.store.subjects.find(query).map(\.number.number)
+        try #require(pair.count == 2, "the officer sees for whom the certificate waits")
+        let decision = PersonDecisionRequest(first: pair[0], second: pair[1], decision: "unlink", basis: "letter 1")
+        _ = try await nodes.service.ask(
+            ServiceCall(.decidePersons, body: decision.bytes, caller: Caller(officer: "officer:a")))
+        let text = try await nodes.certificate(iin, ownSurname, ownName, "1985-07-07")
+        #expect(text.contains(ConvictionCertificate.none.kk))
+        try await nodes.close()
+    }
+
     /// A clerk has written the number of the person who asks on the card of a convicted twin.
     @Test func theConvictionOfATwinIsNotCertified() async throws {
         let nodes = try await JoinedNodes()

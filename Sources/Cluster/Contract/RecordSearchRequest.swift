@@ -19,32 +19,10 @@ package struct RecordSearchRequest: PlainRequest, DescribedValue {
 
     package init() {}
 
-    /// The request with a date or year from `surname` as the birth date, as in `Ким Олег, 03.02.1981 г.р.`
-    package var splittingBirth: RecordSearchRequest {
-        guard birth == nil, let text = surname, let start = text.firstIndex(where: \.isNumber),
-            let end = text.lastIndex(where: \.isNumber), text[..<start].last?.isLetter != true
-        else { return self }
-        let date = String(text[start...end])
-        let isDate = Day(written: date) != nil || date.split(separator: ".").count == 3
-        func words(_ part: Substring) -> [Substring] {
-            part.split { $0.isWhitespace || $0 == "," }.filter { $0.contains(where: \.isLetter) }
-        }
-        let later = words(text[end...].dropFirst()).drop { Self.bornWords.contains($0.lowercased().filter(\.isLetter)) }
-        let name = (words(text[..<start]) + later).joined(separator: " ")
-        guard isDate || Day.birthYear(date) != nil, !name.isEmpty else { return self }
-        var request = self
-        (request.surname, request.birth) = (name, Day(written: date)?.text ?? date)
-        return request
-    }
-
-    /// Russian and Kazakh words that follow a birth date, without their dots.
-    private static let bornWords: Set<String> = [
-        "г", "р", "гр", "год", "года", "рожд", "рождения", "ж", "т", "жт", "жылы", "туған",
-    ]
-
     package init(_ query: PersonFindRequest) {
         (iin, bin, document) = (query.iin, query.bin, query.document)
-        (surname, name, patronymic, birth) = (query.surname, query.name, query.patronymic, query.birth)
+        surname = query.organisation ?? query.surname
+        (name, patronymic, birth) = (query.name, query.patronymic, query.birth)
     }
 }
 

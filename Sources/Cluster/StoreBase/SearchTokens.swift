@@ -29,7 +29,7 @@ extension BlindIndexKey {
             stated = Values(values.all + surnames.map { FieldValue(field: $0.number, value: .text("")) })
         }
         let parties = kind.parties(in: stated)
-        let terms = edition.searchTerms(of: values, kind: kind, document: document) + parties.flatMap(\.exactTerms)
+        let terms = edition.searchTerms(of: values, kind: kind, document: document) + parties.flatMap(\.lookupTerms)
         var tokens = terms.map { token($0.domain, $0.text) }
         for party in parties { tokens += NameSearch.keys(of: party, isCorrection: !opens).map(token) }
         guard !parties.isEmpty else { return tokens }

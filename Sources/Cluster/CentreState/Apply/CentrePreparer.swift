@@ -174,7 +174,8 @@ package struct CentrePreparer: Sendable {
             return nil
         }
         let name = record.name
-        record.parties = record.kind.parties(in: record.values).map { party in
+        let parties = record.kind.parties(in: record.values)
+        record.parties = parties.map { party in
             DescribedParty(slot: party.slot, stated: stated.subject(of: party, in: name, blind))
         }
         record.event = record.kind.eventDay(in: record.values)
@@ -182,6 +183,7 @@ package struct CentrePreparer: Sendable {
         if let closure { record.addClosedParties(closure) }
         let keys = keys(of: record, plan)
         record.keys = keys.map { $0.token } + plates(of: record, plan) + idTokens(of: documents)
+        for party in parties where party.isEntity { record.keys += blind.organisationTokens(of: party) }
         let references = law.references[record.kind.code]
         record.named = references?.fields.compactMap(record.values.text) ?? []
         record.referring = references?.domains.map { blind.token($0, name) } ?? []

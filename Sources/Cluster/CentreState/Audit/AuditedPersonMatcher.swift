@@ -48,8 +48,9 @@ package struct AuditedPersonMatcher: Sendable {
     private static func localHash(_ bytes: [UInt8]) -> UInt64 { UInt64(bitPattern: Int64(bytes.hashValue)) }
 
     private static func keys(ofSearch terms: String, hash: ([UInt8]) -> UInt64) -> [PersonTie] {
-        // The first word says what was searched for.
-        terms.hasPrefix("name ") ? keys(of: PartyIdentity(soughtBy: terms), hash: hash) : []
+        // The first word says what was searched for. The name of a sole trader contains that of a person.
+        guard terms.hasPrefix("name ") || terms.hasPrefix("organisation ") else { return [] }
+        return keys(of: PartyIdentity(soughtBy: terms), hash: hash)
     }
 
     /// Returns the keys of an identity document and of any two facts. A search shares one with each card that it finds.

@@ -20,8 +20,7 @@ package struct FoundSubjects: Sendable {
     package var mayLackConviction = false
 }
 
-/// Searches for persons. Any two facts find, and so does a number or a paper alone (`PersonLookup`). Only blocks of
-/// persons who are shown are opened.
+/// Searches for persons. Any two facts find, and so does a number or a paper alone (`PersonLookup`).
 extension CentreSubjects {
     /// Returns the persons who fit best.
     ///
@@ -30,16 +29,24 @@ extension CentreSubjects {
     func searchPersons(_ query: SubjectQuery, limit: Int, _ connection: Connection) throws -> FoundSubjects {
         let rows = SearchRows(store, connection)
         var lookup = rows.lookup
-        let sought = query.isNumber ? nil : SoughtPerson(query.party, year: query.year, hash: store.blind.short)
-        let found = try sought.map { try lookup.persons(for: $0) } ?? numbered(query.party, rows)
+        let party = query.party
+        let sought = query.isNumber ? nil : SoughtPerson(party, year: query.year, hash: store.blind.short)
+        let byKeys = try sought.map { try lookup.persons(for: $0) } ?? numbered(party, rows)
+        let (found, byName) = try addingDecrypted(to: byKeys, for: party, rows, connection)
         let choice = found.choice(of: sought == nil ? limit : min(limit, FoundPerson.maxShown))
         let persons = try store.persons(connection)
         let subjects = try choice.shown.map { person in
             var subject = try subject(person.number, persons, only: person.mentions)
             subject.canBeSought = person.fit > .none
+            guard !byName.contains(person.number) else {
+                let cards = subject.identities.map { PlainPerson($0) }
+                subject.facts = PlainPerson(party).comparison(with: cards)
+                subject.isApproximate = person.fit < .close
+                return subject
+            }
             subject.isApproximate = sought?.isMet(by: person) == false
             subject.facts = try sought?.comparison(with: lookup.group(of: person)) ?? .init(same: [.number])
-            subject.hasUnknownBirth = query.party.birthDay != nil && !subject.facts.states(.birth)
+            subject.hasUnknownBirth = party.birthDay != nil && !subject.facts.states(.birth)
             return subject
         }
         return FoundSubjects(
@@ -49,8 +56,34 @@ extension CentreSubjects {
             mayLackConviction: found.isPartlyCompared || choice.leftOut.contains { $0.urgency >= .conviction })
     }
 
+    /// Adds the organisations of the name, and the persons of the birth date whose names fit by distance. Only the
+    /// cards of persons with an open entry are opened, unless the name is in a script that has no stored keys.
+    private func addingDecrypted(
+        to found: FoundPersons, for party: PartyIdentity, _ rows: SearchRows, _ connection: Connection
+    ) throws -> (all: FoundPersons, added: Set<SubjectNumber>) {
+        guard !party.entityNames.isEmpty || party.name != nil else { return (found, []) }
+        let fitting = Set(found.all.filter { $0.fit > .none }.map(\.number))
+        let name = party.name.map { $0.surname + $0.name + $0.patronymic } ?? ""
+        let lacksKeys = name.contains(where: \.isLetter) && Names.fold(name).isEmpty
+        let holders = found.all.filter { $0.hasNumber && $0.mentions.isEmpty }.map(\.number)
+        let similar = try similar(to: [party], holders: holders, rows, connection) { person in
+            try !fitting.contains(person) && (lacksKeys || rows.openEntry(of: person) > .none)
+        }
+        let named = try organisations(named: party, rows, connection)
+        let added = (similar.found + named.found).filter { !fitting.contains($0.number) }
+        let numbers = Set(added.map(\.number))
+        // Without keys, a number or a date, only the watch list has been compared.
+        let isBlind = lacksKeys && party.birthDay == nil && party.iin == nil && party.documentNumbers.isEmpty
+        let all = FoundPersons(
+            asked: found.all.filter { !numbers.contains($0.number) } + added,
+            isPartlyCompared: found.isPartlyCompared || similar.isCut,
+            isCut: found.choice(of: found.all.count).isCut || named.isCut || isBlind)
+        return (all, numbers)
+    }
+
     /// Returns all persons and organisations with a number.
     private func numbered(_ party: PartyIdentity, _ rows: SearchRows) throws -> FoundPersons {
+        guard (party.iin ?? party.bin) != nil else { return FoundPersons(asked: []) }
         let keys =
             PersonFacts(party).map { StatedIdentity($0, hash: store.blind.short).numberKeys.map(store.blind.token) }
             ?? [StatedSubject(party, of: "", store.blind).core]
@@ -67,6 +100,8 @@ extension CentreSubjects {
         {
             found = [line]
         }
+        // The holder of a BIN comes before other organisations of the name.
+        if !party.entityNames.isEmpty { for place in found.indices { found[place].hasNumber = true } }
         return FoundPersons(asked: found, isPartlyCompared: bearers.count > limit)
     }
 }
@@ -79,14 +114,15 @@ extension SubjectQuery {
         case .iin(let number): party.iin = number
         case .bin(let number): (party.bin, party.isEntity) = (number, true)
         case .organisation(let name, let bin): (party.entityNames, party.bin, party.isEntity) = ([name], bin, true)
-        case .name(let surname, let name, let birth, let patronymic, let document, let iin, _):
+        case .name(let surname, let name, let birth, let patronymic, let document, let iin, _, let organisation):
             party.name = PartyIdentity.Name(surname: surname, name: name, patronymic: patronymic)
             party.birthDay = birth
             party.documentNumbers = document.isEmpty ? [] : [document]
             party.iin = iin
+            party.entityNames = organisation.isEmpty ? [] : [organisation]
         }
         return party
     }
 
-    package var year: Int? { if case .name(_, _, _, _, _, _, let year) = self { year } else { nil } }
+    package var year: Int? { if case .name(_, _, _, _, _, _, let year, _) = self { year } else { nil } }
 }

@@ -6,21 +6,24 @@ import Records
 package struct PartySearch: Sendable {
     package let names: NameSearch
     private let hasFirstName: Bool
+    private let exactTerms: Set<SearchTerm>
     /// Index terms of the numbers, and of an organisation's name.
     package let terms: Set<SearchTerm>
 
     /// - Parameter year: year of birth, if the query has no date.
     package init(_ party: PartyIdentity, year: Int? = nil) {
         hasFirstName = party.name?.name.isEmpty == false
-        var party = party
-        if let name = party.name, name.name.isEmpty { party.entityNames.append(name.surname) }
-        (names, terms) = (NameSearch(party, year: year), Set(party.exactTerms))
+        (names, exactTerms) = (NameSearch(party, year: year), Set(party.exactTerms))
+        terms = exactTerms.union(party.wideTerms)
     }
 
     package func match(_ party: PartyIdentity) -> NameSearch.Match {
-        guard !terms.isDisjoint(with: party.exactTerms) else { return names.match(party) }
-        // The number can be on a card with another name.
-        return hasFirstName ? max(.compatible, names.match(party)) : .exact
+        guard exactTerms.isDisjoint(with: party.exactTerms) else {
+            // The number can be on a card with another name.
+            return hasFirstName ? max(.compatible, names.match(party)) : .exact
+        }
+        // Another legal form, or another series of a document, can mean somebody else.
+        return max(terms.isDisjoint(with: party.wideTerms) ? .none : .compatible, names.match(party))
     }
 }
 

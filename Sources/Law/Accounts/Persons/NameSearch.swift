@@ -1,6 +1,7 @@
 package import Law
 
-/// Search for a name in single cards, with the keys and comparisons of the centre's search for persons.
+/// Search for a name in single cards. The keys and the birth date select the candidates, and `PlainPerson` decides
+/// whether one fits. Cards that share only a surname or the beginning of a name are listed, too.
 package struct NameSearch: Sendable {
     package enum Match: Comparable, Sendable {
         case none
@@ -17,13 +18,21 @@ package struct NameSearch: Sendable {
     /// Readings of the name. The surname's field can hold a whole name, in either order.
     private var readings: [(name: PartyIdentity.Name, sought: SoughtPerson)] = []
     private var listedKeys: Set<PersonTie> = []
+    /// Nil for a query that the centre would refuse, such as a surname alone.
+    private let question: PlainPerson?
 
     /// - Parameter year: year of birth, if the query has no date.
     package init(_ query: PartyIdentity, year: Int? = nil) {
+        var named = PartyIdentity(slot: 0, isEntity: false)
+        (named.name, named.birthDay) = (query.name, query.birthDay)
+        let plain = PlainPerson(named, year: year)
+        question = plain.isSearchable ? plain : nil
+        if question != nil, let said = Self.statements(of: named).first, said.hasBirth {
+            keySets.append((said.birthKeys, 1))
+        }
         for name in query.name.map(Self.readings) ?? [] {
-            var party = PartyIdentity(slot: 0, isEntity: false)
-            (party.name, party.birthDay) = (name, query.birthDay)
-            guard let sought = SoughtPerson(party, year: year, hash: Self.hash), sought.said.wordCount > 0 else {
+            named.name = name
+            guard let sought = SoughtPerson(named, year: year, hash: Self.hash), sought.said.wordCount > 0 else {
                 continue
             }
             let said = sought.said
@@ -59,7 +68,6 @@ package struct NameSearch: Sendable {
     }
 
     package func match(_ party: PartyIdentity) -> Match {
-        guard !readings.isEmpty else { return .none }
         let firstNames = party.allNames.map { Names.fold($0.name) }
         var best = Match.none
         for said in Self.statements(of: party) {
@@ -69,7 +77,8 @@ package struct NameSearch: Sendable {
                 best = max(best, match(said, sought, isShortened: isShortened))
             }
         }
-        return best
+        guard best < .approximate, let question, !party.isEntity else { return best }
+        return question.fit(PlainPerson(party)) > .none ? .approximate : best
     }
 
     /// - Parameter isShortened: true if the query has the beginning of the card's first name.
@@ -86,7 +95,7 @@ package struct NameSearch: Sendable {
             if points.allSatisfy({ $0 == 0 || $0 > 3 }) { return .compatible }
             if points.count(where: { $0 < 0 }) <= (isShortened && hasSurname ? 1 : 0) { return .approximate }
         }
-        if sought.fit(said) > .none || said.datedKeys.contains(where: sought.said.datedKeys.contains) {
+        if said.datedKeys.contains(where: sought.said.datedKeys.contains) {
             return .approximate
         }
         let isListed = said.searchKeys.contains(where: listedKeys.contains)

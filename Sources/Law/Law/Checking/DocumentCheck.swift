@@ -39,6 +39,7 @@ struct DocumentCheck {
         envelope(values, canonical, &problems)
         for person in plan.persons { self.person(person, values, &problems) }
         for person in plan.persons { unrecognisable(person, values, &problems) }
+        unsearchable(values, &problems)
         problems += edition.problems(ofRepeatedPersonsIn: values, of: plan.kind)
         businessNumbers(values, &problems)
         exactTexts(values, &problems)

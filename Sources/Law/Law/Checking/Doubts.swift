@@ -16,6 +16,7 @@ extension Edition {
             document.person(person, values, &found)
             document.unrecognisable(person, values, &found)
         }
+        document.unsearchable(values, &found)
         found += problems(ofRepeatedPersonsIn: values, of: kind)
         document.exactTexts(values, &found)
         document.place(values, &found)

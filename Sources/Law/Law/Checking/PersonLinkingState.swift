@@ -79,6 +79,30 @@ extension DocumentCheck {
         }
     }
 
+    /// V115: the person of a search has no IIN, no document, and no name in Cyrillic or Latin letters. An officer cannot
+    /// type a question that finds the notice. An edition can lack this rule.
+    func unsearchable(_ values: Values, _ problems: inout [Problem]) {
+        guard act == .new, let position = edition.ruleTable.position(of: "V115"),
+            edition.rules[position].kinds.contains(plan.kind.code), let person = plan.persons.first,
+            let party = plan.kind.parties(in: values).first(where: { !$0.isEntity }), party.ownNumber == nil,
+            party.papers.isEmpty
+        else { return }
+        let names = party.allNames + (party.documentName.map { [$0] } ?? [])
+        let isSpelled = names.flatMap { [$0.surname, $0.name, $0.patronymic] }.flatMap(Names.words).contains { word in
+            word.unicodeScalars.count { Self.isLatin($0) || Self.isCyrillic($0) } > 1
+        }
+        if !isSpelled { note("V115", person, "surname", &problems) }
+    }
+
+    private static func isLatin(_ scalar: Unicode.Scalar) -> Bool {
+        switch scalar.value {
+        case 0x41...0x5A, 0x61...0x7A, 0xC0...0x24F, 0x1E00...0x1EFF: true
+        default: false
+        }
+    }
+
+    private static func isCyrillic(_ scalar: Unicode.Scalar) -> Bool { (0x400...0x52F).contains(scalar.value) }
+
     private func birth(_ plan: PersonPlan, _ values: Values, event: Day, _ problems: inout [Problem]) {
         problems += edition.problems(
             ofBirth: values.day(plan.birthDay), iin: values.text(plan.iin),
@@ -91,15 +115,14 @@ extension DocumentCheck {
         var latin = false
         var cyrillic = false
         for scalar in name.unicodeScalars {
-            switch scalar.value {
-            case 0x30...0x39: return true
-            case 0x41...0x5A, 0x61...0x7A, 0xC0...0x24F:
-                latin = true
-                letters += 1
-            case 0x400...0x52F:
-                cyrillic = true
-                letters += 1
-            default: continue
+            if (0x30...0x39).contains(scalar.value) { return true }
+            if isLatin(scalar) {
+                (latin, letters) = (true, letters + 1)
+            } else if isCyrillic(scalar) {
+                (cyrillic, letters) = (true, letters + 1)
+            } else if scalar.value >= 0x370, scalar.properties.isAlphabetic {
+                // One Chinese or Korean character is a whole name.
+                letters += scalar.value >= 0x3400 ? 2 : 1
             }
         }
         return letters < 2 || (latin && cyrillic)

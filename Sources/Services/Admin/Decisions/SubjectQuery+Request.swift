@@ -1,3 +1,4 @@
+import Accounts
 package import CentreState
 package import Contract
 import Law
@@ -13,61 +14,62 @@ extension SubjectQuery {
                 .invalid, "\(name) is empty.", remedy: "Give the reason for the query: the audit log keeps it.",
                 field: name)
         }
-        let texts = [request.surname, request.name, request.patronymic, request.document, request.birth]
-        let byFacts = texts.contains { $0 != nil }
-        guard (request.bin != nil) != (request.iin != nil || byFacts) else {
+        let organisation = try SoughtFacts.text(request.organisation, of: "organisation")
+        var person = request
+        person.organisation = nil
+        let facts = try SoughtFacts(RecordSearchRequest(person))
+        let party = facts.party
+        let name = party.name ?? PartyIdentity.Name(surname: "", name: "", patronymic: "")
+        let hasName = !(name.surname + name.name + name.patronymic).isEmpty
+        let hasFacts = hasName || party.birthDay != nil || facts.year != nil || !party.documentNumbers.isEmpty
+        // A name in a single field can be that of an organisation, but not beside a person's number.
+        let typedName = party.iin == nil && party.documentNumbers.isEmpty ? party.entityNames.first : nil
+        switch (organisation, party.bin, party.iin, hasFacts) {
+        case (let name?, let bin, nil, false): self = try Self.organisation(named: name, bin: bin)
+        case (nil, let bin?, nil, false): self = .bin(bin)
+        case (nil, let bin?, nil, true) where typedName != nil:
+            self = try Self.organisation(named: typedName ?? "", bin: bin)
+        case (nil, nil, let iin?, false): self = .iin(iin)
+        case (nil, nil, _, true):
+            try Self.requireSearchable(facts)
+            self = .name(
+                surname: name.surname, name: name.name, birth: party.birthDay, patronymic: name.patronymic,
+                document: party.documentNumbers.first ?? "", iin: party.iin, year: facts.year,
+                organisation: typedName ?? "")
+        default:
             throw NodeError(
                 .invalid, "The request must name either a person or an organisation.",
-                remedy: "Give bin alone, or any of iin, names, birth and document.", field: "iin")
-        }
-        let iin = try request.iin.map { text throws(NodeError) in try Self.number(text, isOfEntity: false, field: "iin")
-        }
-        if let bin = request.bin {
-            self = .bin(try Self.number(bin, isOfEntity: true, field: "bin"))
-        } else if let iin, !byFacts {
-            self = .iin(iin)
-        } else {
-            self = try Self.facts(of: request, iin: iin)
+                remedy: "Give bin and organisation, or any of iin, names, birth and document.", field: "iin")
         }
     }
 
-    /// Reads facts about a person. A name alone has too many bearers.
-    private static func facts(of request: PersonFindRequest, iin: String?) throws(NodeError) -> SubjectQuery {
-        var (surname, name) = (request.surname ?? "", request.name ?? "")
-        let (patronymic, document) = (request.patronymic ?? "", request.document ?? "")
-        let year = request.birth.flatMap(Day.birthYear)
-        let birth = year != nil ? nil : try request.birth.map { text throws(NodeError) in try Day(text, of: "birth") }
-        let hasBirth = request.birth != nil
-        // The field of the first name can have the whole name: `Олег Ким`.
-        let isAlone = [surname, patronymic, document].allSatisfy(\.isEmpty) && !hasBirth && iin == nil
-        if isAlone, !Names.isPatronymic(name) { (surname, name) = (name, "") }
-        let query = SubjectQuery.name(
-            surname: surname, name: name, birth: birth, patronymic: patronymic, document: document, iin: iin, year: year
-        )
-        guard document.isEmpty else {
-            if PartyIdentity.paper(document) != nil { return query }
-            throw NodeError(
-                .invalid, "\(document) is no number of a passport or identity card. There was no search.",
-                remedy: "Compare the number with the document.", field: "document")
-        }
-        // `-` stands for a missing first name.
-        let isFact = Names.hasWord(name) || hasBirth || Names.isMissing(name)
-        if iin != nil || !surname.isEmpty && !name.isEmpty && isFact { return query }
-        let words = [surname, name, patronymic].flatMap(Names.words)
-        guard !words.isEmpty else {
+    private static func organisation(named name: String, bin: String?) throws(NodeError) -> SubjectQuery {
+        guard EntityName.key(name).isEmpty || name.contains("*") else { return .organisation(name: name, bin: bin) }
+        throw NodeError(
+            .invalid, "\(name) cannot be searched as a name. There was no search.",
+            remedy: "Enter the organisation's whole name in Cyrillic or Latin letters, or its BIN.",
+            field: "organisation")
+    }
+
+    /// Throws unless the matcher can find a person by these facts.
+    private static func requireSearchable(_ facts: SoughtFacts) throws(NodeError) {
+        try facts.requireComparableLength()
+        var party = facts.party
+        party.entityNames = []
+        // An office finds the cards with a filler such as 123456789, but such a number clears no person.
+        if let document = party.documentNumbers.first, party.papers.isEmpty { throw SoughtFacts.noDocument(document) }
+        let question = PlainPerson(party, year: facts.year)
+        guard !question.isSearchable else { return }
+        guard question.wordCount > 0 else {
             throw NodeError(
                 .invalid, "The request has no name. There was no search.",
                 remedy: "Give a surname or a first name, and the birth date, or the number of a paper.",
                 field: "surname")
         }
-        var parts = PartyIdentity.Name(surname: surname, name: name, patronymic: patronymic)
-        let initials = parts.removeInitials()
-        guard words.count > 1 || hasBirth || initials.name != nil || initials.father != nil else {
-            throw NodeError(
-                .invalid, "Too many persons can have this name. There was no search.",
-                remedy: "Add the birth date, the father's name or a paper.", field: "birth")
-        }
-        return query
+        throw NodeError(
+            .invalid, "Too many persons can have this name. There was no search.",
+            remedy: "Add the birth date, the father's name or a paper. Enter an organisation's name as organisation.",
+            field: "birth")
     }
 
     /// Returns a number that a card can contain. Throws if the number is mistyped, because the answer "nobody found"
@@ -90,7 +92,7 @@ extension SubjectQuery {
         case .iin(let number): "iin \(number)"
         case .bin(let number): "bin \(number)"
         case .organisation(let name, let bin): "organisation \(name)" + (bin.map { " \($0)" } ?? "")
-        case .name(let surname, let name, let birth, let patronymic, let document, let iin, let year):
+        case .name(let surname, let name, let birth, let patronymic, let document, let iin, let year, _):
             (["name", surname, name, birth?.text ?? year.map { String($0) } ?? ""]
                 + [patronymic, document, iin ?? ""].filter { !$0.isEmpty }).joined(separator: " ")
         }

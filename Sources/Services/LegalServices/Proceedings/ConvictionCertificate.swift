@@ -56,7 +56,7 @@ package struct ConvictionCertificate {
         if day < SystemClock.today { found = try await persons.findPersons(byNumber, caller: caller) }
         // Others can have the number on a card, too.
         if let subject { found.subjects.removeAll { $0.subject != String(subject.number.number) } }
-        let named = try await namesakes(byName, caller)
+        let named = try await namesakes(byName, of: subject, caller)
         if let subject { try Self.requireNone(persons.blocks(besides: subject.number)) }
         let inForce = try Self.convictions(of: found, among: named, in: edition)
         try requireNoHold(about: found, among: named, in: edition)
@@ -111,12 +111,27 @@ package struct ConvictionCertificate {
 
     /// Returns the persons without the IIN who fit the facts of the request. Cards about the person can lack these
     /// facts, so they are always sought, too.
-    private func namesakes(_ query: SubjectQuery, _ caller: Caller) async throws(NodeError) -> PersonFindAnswer {
+    private func namesakes(_ query: SubjectQuery, of person: StoredSubject?, _ caller: Caller) async throws(NodeError)
+        -> PersonFindAnswer
+    {
         var named = try await disclosure.persons.findPersons(query, caller: caller)
         let found = try NodeError.translated(disclosure.persons.store.subjects.search(query))
-        let others = found.subjects.filter { !$0.canBeSought || $0.isOnlyMentioned || $0.facts.same.contains(.number) }
+        let others = found.subjects.filter { !$0.canBeSought || $0.isOnlyMentioned || $0.hasNumber }
         named.subjects.removeAll { subject in others.contains { String($0.number.number) == subject.subject } }
-        named.isCut = found.mayLackConviction
+        // A conviction can be under a previous name or birth date, which only the person's cards state.
+        let (persons, store) = (disclosure.persons, disclosure.persons.store)
+        let statements = [query.party] + (person?.identities ?? [])
+        let similar = try NodeError.translated(store.subjects.namesakes(of: statements, holder: person?.number))
+        let known = Set(
+            named.subjects.map(\.subject) + found.subjects.filter(\.hasNumber).map { String($0.number.number) })
+        let day = try NodeError.translated(store.day())
+        for number in similar.persons where !known.contains(String(number.number)) {
+            let other = try NodeError.translated(store.subjects.subject(number))
+            var answer = persons.view(other, on: day)
+            answer.blocks = try persons.blocks(of: other.members)
+            named.subjects.append(answer)
+        }
+        named.isCut = found.mayLackConviction || similar.isCut
         return named
     }
 
@@ -285,6 +300,10 @@ package struct ConvictionCertificate {
         en: "The certificate covers what the centre had received by this time. It does not cover open investigations.",
         kk: "Анықтама осы уақытқа дейін орталыққа түскен мәліметтерді қамтиды. Аяқталмаған тергеулер оған кірмейді.",
         ru: "Справка охватывает сведения, поступившие в центр к этому времени, кроме незавершённых расследований.")
+}
+
+extension StoredSubject {
+    fileprivate var hasNumber: Bool { facts.same.contains(.number) }
 }
 
 extension SubjectAnswer.Account {

@@ -13,19 +13,9 @@ struct CardSearch {
     /// Index terms of the numbers.
     private(set) var terms: Set<SearchTerm>
 
-    init(_ typed: RecordSearchRequest, _ catalogue: Catalogue) throws(NodeError) {
-        let request = typed.splittingBirth
-        var sought = PartyIdentity(slot: 0, isEntity: false)
-        if let iin = request.iin { sought.iin = try SubjectQuery.number(iin, isOfEntity: false, field: "iin") }
-        if let bin = request.bin { sought.bin = try SubjectQuery.number(bin, isOfEntity: true, field: "bin") }
-        let year = request.birth.flatMap(Day.birthYear)
-        if let birth = request.birth, year == nil { sought.birthDay = try Day(birth, of: "birth") }
-        sought.name = .init(
-            surname: request.surname ?? "", name: request.name ?? "", patronymic: request.patronymic ?? "")
-        sought.documentNumbers = request.document.map { [$0] } ?? []
-        // The name of an organisation can end in a year.
-        if request != typed { sought.entityNames = [typed.surname ?? ""] }
-        party = PartySearch(sought, year: year)
+    init(_ request: RecordSearchRequest, _ catalogue: Catalogue) throws(NodeError) {
+        let facts = try SoughtFacts(request)
+        party = PartySearch(facts.party, year: facts.year)
         (plate, caseNumber, terms) = (request.plate.map(SearchTerm.plate), request.caseNumber, party.terms)
         if let plate { terms.insert(plate) }
         terms.formUnion(RecordFilter(limit: 1, first: FirstDocument(caseNumber: caseNumber)).terms(in: catalogue) ?? [])
