@@ -101,7 +101,7 @@ let package = Package(
         module("Cluster/Replication", stores + ["Transport", "Contract", "NodeBase", logging]),
 
         // Services: the operations of officers. `Node` wires them to the cluster.
-        module("Services/Admin", cluster + [logging]),
+        module("Services/Admin", cluster + ["Alphabets", logging]),
         module(
             "Services/LegalServices",
             cluster + ["Admin", asyncHTTPClient, logging, nioCore, nioHTTP1, nioPosix, nioSSL]

@@ -146,6 +146,11 @@ struct PersonalDataErasure: ApplyComponent {
     func keepTerms(_ terms: Set<NodeIndex.Term>, of anchor: Int64) throws {
         let insert = try connection.statement("INSERT OR IGNORE INTO kept_term(high, low, value) VALUES(?, ?, ?)")
         for term in terms.subtracting(try indexed.terms(of: anchor)) {
+            // Linking does not use the name of an organisation, which can contain that of a person.
+            guard !store.blind.isOfOrganisation(term.token) else {
+                apply.indexing.deleted.append(term)
+                continue
+            }
             try insert.run(Int64(bitPattern: term.token.high), Int64(bitPattern: term.token.low), Int64(term.value))
         }
     }
