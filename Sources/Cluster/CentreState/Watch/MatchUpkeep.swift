@@ -78,10 +78,12 @@ struct MatchUpkeep {
     ) throws -> Set<SubjectNumber> {
         let person = try rows.person(describedAs: subject) ?? subject
         let reach = try finder.reach(of: subject, known: known)
+        let close = reach.fitting.filter { $0.value == .close }.keys
         var persons = shared.state.withLock { state in
-            // Further matches would not be kept in a result that is cut.
-            state.ledger.persons(dependingOn: reach.fitting).subtracting(state.ledger.cut)
-                .union(state.ledger.persons(dependingOn: reach.tied + [subject, person]))
+            // A full result would not keep a further loose match.
+            state.ledger.persons(dependingOn: reach.fitting.keys)
+                .filter { state.ledger.results[$0]?.isFull != true }
+                .union(state.ledger.persons(dependingOn: reach.tied + close + [subject, person]))
         }
         if try rows.openEntry(of: person) == .search { persons.insert(person) }
         return persons
@@ -168,7 +170,7 @@ struct MatchUpkeep {
         }
         if isSettled, cut.isEmpty { return [] }
         guard isSettled, hasKeys else { return try finder.watchedPersons(near: person).union(dependents) }
-        let fitting = try subjects.flatMap { try finder.reach(of: $0, known: known).fitting }
+        let fitting = try subjects.flatMap { try finder.reach(of: $0, known: known).fitting.keys }
         return shared.state.withLock { $0.ledger.persons(dependingOn: fitting) }.union(dependents).intersection(cut)
     }
 
@@ -207,12 +209,13 @@ struct MatchUpkeep {
 }
 
 extension CentreSubjects {
-    /// Does some of the comparisons that arrivals have made due: at most `count` watched persons, and as many batches of
-    /// arrived subjects. Returns true if work is left.
+    /// Does some of the comparisons that arrivals have made due: at most `count` watched persons, and as many batches
+    /// of arrived subjects. Returns true if work is left.
     @discardableResult
     package func compareSearches(_ count: Int) throws(StorageError) -> Bool {
         // A comparison with an incomplete index would have to be repeated.
-        try store.index.lacks == 0 && MatchUpkeep(store: store).run(count)
+        guard store.index.lacks == 0 else { return false }
+        return try MatchUpkeep(store: store).run(count)
     }
 
     /// Makes the watch list complete for the holders of a question's number or identity document, and for the persons

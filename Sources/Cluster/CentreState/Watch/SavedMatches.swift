@@ -76,8 +76,8 @@ struct SavedMatches {
         shared.state.withLock { ($0.saved, $0.isUnsaved) = (nil, true) }
     }
 
-    /// Saves the results that are not due. It saves nothing while arrived subjects wait, because the former file and the
-    /// store tell which those are.
+    /// Saves the results that are not due. It saves nothing while arrived subjects wait, because the former file and
+    /// the store tell which those are.
     func save(ifOlderThan age: Duration) throws(StorageError) {
         guard shared.state.withLock({ $0.isUnsaved && $0.saved.map { $0 + age <= .now } ?? true }) else { return }
         try shared.work.withLock { _ throws(StorageError) in

@@ -38,6 +38,8 @@ package struct PersonMatches: Hashable, Sendable {
 
     package init() {}
 
+    package var isFull: Bool { isCut && matches.count >= Self.limit }
+
     /// Replaces the matches among some subjects with those of a newer comparison of only these subjects.
     package mutating func update(_ subjects: Set<SubjectNumber>, from newer: PersonMatches) {
         let renewed = newer.matches.filter { !subjects.isDisjoint(with: $0.subjects) }
@@ -248,23 +250,23 @@ package struct MatchFinder<Source: MatchSource> {
     /// - Parameter known: returns the subjects under some results of `keys(of:)`.
     package mutating func reach(
         of subject: SubjectNumber, known: ([MatchKey]) -> Set<SubjectNumber>
-    ) throws -> (tied: [SubjectNumber], fitting: [SubjectNumber]) {
+    ) throws -> (tied: [SubjectNumber], fitting: [SubjectNumber: PersonFit]) {
         let stated = try statements(of: subject)
-        guard let first = stated.first else { return ([], []) }
+        guard let first = stated.first else { return ([], [:]) }
         let isTied = !known(first.ties.map { MatchKey(tie: $0) }).isEmpty
         let tied = isTied ? try finder.neighbours(of: KnownSubject(number: subject, said: first)) : []
-        var fitting: Set<SubjectNumber> = []
-        if stated.allSatisfy({ known($0.arrivingKeys).isEmpty }) { return (tied, []) }
+        var fitting: [SubjectNumber: PersonFit] = [:]
+        if stated.allSatisfy({ known($0.arrivingKeys).isEmpty }) { return (tied, [:]) }
         for said in try identifying(statementsOf: subject) {
             let sought = SoughtPerson(card: said, hash: hash)
-            for watched in known(said.arrivingKeys) where watched != subject && !fitting.contains(watched) {
-                let fits = try identifying(statementsOf: watched).contains { other in
-                    try fit(sought, of: subject, other, of: watched) { true } > .none
+            for watched in known(said.arrivingKeys) where watched != subject {
+                for other in try identifying(statementsOf: watched) {
+                    let fit = try fit(sought, of: subject, other, of: watched) { true }
+                    if fit > fitting[watched] ?? PersonFit.none { fitting[watched] = fit }
                 }
-                if fits { fitting.insert(watched) }
             }
         }
-        return (tied, fitting.sorted())
+        return (tied, fitting)
     }
 
     // MARK: Statements that fit
