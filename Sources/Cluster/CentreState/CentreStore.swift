@@ -43,7 +43,9 @@ package final class CentreStore: Sendable {
     let recordCount = RecordCount()
     let documentCount = DocumentCount()
     let openEntries = OpenEntryCounts()
-    let searchPairs = WantedMatchCache()
+    let watchMemory = WatchMemory()
+    let possibleMatches = PossibleMatches()
+    private let revisions = Atomic<UInt64>(0)
     package let limitations = LimitationCache()
     package let conflictIndex = ConflictIndex()
     private let indexTrouble = Mutex<StorageError?>(nil)
@@ -117,6 +119,7 @@ package final class CentreStore: Sendable {
         documentCount.add(0, applied: lastApplied.number)
         try file.read(openEntries.reset)
         try file.read { try SavedTotals.load(into: self, $0) }
+        try subjects.loadMatches()
         beginLikeness()
         let sum = try file.read { try RollingStateDigest.last($0) }
         lastSums.withLock { $0 = sum.map { [$0] } ?? [] }
@@ -177,7 +180,9 @@ package final class CentreStore: Sendable {
     package func completeIndex(
         _ note: @escaping IndexingReport.Note, goesOn: @escaping () throws(StorageError) -> Void = {}
     ) throws(StorageError) {
-        if index.lacks > 0 { try CentreIndexRebuild(store: self, note: note, goesOn: goesOn).run() }
+        guard index.lacks > 0 else { return }
+        try CentreIndexRebuild(store: self, note: note, goesOn: goesOn).run()
+        watch.resume()
     }
 
     /// Syncs everything that was applied so far. Applying is not synced by itself, because the Raft log can repeat it.
@@ -214,6 +219,9 @@ package final class CentreStore: Sendable {
         return upgrade == .current ? sums : []
     }
 
+    /// Number that grows after each transaction that has changed the day, or more than the audit log.
+    package var revision: UInt64 { revisions.load(ordering: .acquiring) }
+
     /// Law after the last committed transaction.
     package var lawInForce: LawInForce { holder.inForce }
     package var catalogue: Catalogue { lawInForce.catalogue }
@@ -226,6 +234,8 @@ package final class CentreStore: Sendable {
         index.makeStoreDurable = nil
         // Without the file, the next start counts again.
         if !isReadOnly { try? file.read { try SavedTotals.save(of: self, $0) } }
+        if !isReadOnly { try? subjects.saveMatches() }
+        defer { watch.release() }
         try file.close()
         // Tasks can hold a closed store while the one that replaces it loads its own columns.
         columns.release()
@@ -308,6 +318,7 @@ package final class CentreStore: Sendable {
     package var texts: CentreTexts { CentreTexts(store: self) }
     package var tokens: CentreTokens { CentreTokens(file: file) }
     package var unread: UnreadableRecords { UnreadableRecords(store: self) }
+    package var watch: CentreWatch { CentreWatch(store: self) }
 
     /// Returns counts of what waits for a decision.
     ///
@@ -363,14 +374,11 @@ package final class CentreStore: Sendable {
             return !entries.allSatisfy(\.isAuditedRead)
         }
 
-        var changeOfPersons: WantedMatchCache.Change {
-            guard case .proposal(_, let batch) = self else { return .nothing }
-            switch batch.content {
-            case .own(let entries):
-                return entries.isEmpty ? .cards : entries.allSatisfy(\.isAuditedRead) ? .nothing : .decisions
-            case .batch(_, _, _, _, _, let entries): return entries.allSatisfy(\.concernsNobody) ? .nothing : .cards
-            default: return .cards
-            }
+        /// True if the entry can change more than the audit log.
+        var isRevising: Bool {
+            guard case .proposal(_, let batch) = self else { return false }
+            guard case .own(let entries) = batch.content else { return true }
+            return entries.isEmpty || isAwaited
         }
 
         package var mark: LogPosition {
@@ -391,10 +399,12 @@ package final class CentreStore: Sendable {
         if index.lacks > 0 { throw .incompleteIndex(lacks: index.lacks) }
         idle.wait()
         defer { idle.signal() }
-        var change = entries.map(\.changeOfPersons).max() ?? .nothing
-        var (applied, indexing, law) = try transact(entries) { () throws(StorageError) in
+        var isRevising = entries.contains(where: \.isRevising)
+        var changes = WatchChanges()
+        defer { if !changes.isEmpty { watchMemory.gate.unlock() } }
+        var (applied, indexing, law) = try transact(entries, noting: &changes) { () throws(StorageError) in
             let next = try more()
-            change = max(change, next?.changeOfPersons ?? .nothing)
+            if next?.isRevising == true { isRevising = true }
             return next
         }
         applied.durable = LogIndex(file.durableMark)
@@ -410,8 +420,19 @@ package final class CentreStore: Sendable {
             // undone.
             indexTrouble.withLock { $0 = error }
         }
-        searchPairs.note(change, nextDue: applied.nextDue)
+        if isRevising || !changes.isEmpty { revisions.add(1, ordering: .releasing) }
+        updateWatchList(after: changes)
         return applied
+    }
+
+    /// Passes the changes of a commit to the possible matches and the watch list, which read the new law and index.
+    private func updateWatchList(after changes: WatchChanges) {
+        let index = settledIndex.load(ordering: .relaxed)
+        if changes.isEverything { possibleMatches.noteEverything(applied: index) }
+        let matched = possibleMatches.note(subjects: changes.subjects, applied: index)
+        // The entries are applied. After an error, checks wait for the load, and get its error if that fails, too.
+        if !changes.isEmpty { try? WatchUpdate(store: self).follow(changes, matched: matched) }
+        watch.resume()
     }
 
     /// Runs `body` in a transaction after the last applied entry, and undoes the transaction.
@@ -432,8 +453,10 @@ package final class CentreStore: Sendable {
         }
     }
 
+    /// - Parameter changes: receives the changes for the watch list before the commit. Unless they are empty, the
+    ///   caller then holds `WatchMemory.gate`, also after an error.
     private func transact(
-        _ entries: [Application], _ more: () throws(StorageError) -> Application?
+        _ entries: [Application], noting changes: inout WatchChanges, _ more: () throws(StorageError) -> Application?
     ) throws(StorageError) -> (CentreApplied, CentreIndexing, CentreLaw?) {
         defer { conflictIndex.endTransaction() }
         do {
@@ -449,6 +472,9 @@ package final class CentreStore: Sendable {
                 (recordChange, documents) = (work.recordChange, work.confirmedDocuments)
                 entryChanges = work.factNotes.isEverything ? nil : work.entryChanges
                 upgrade = work.upgrade
+                changes = work.watchChanges
+                changes.isEverything = work.factNotes.isEverything
+                if !changes.isEmpty { watchMemory.gate.lock() }
                 return (applied, work.indexing, work.preparer.names, work.likeness.table, work.changedLaw, work.sums)
             }
             storedUpgrade.withLock { $0 = upgrade }

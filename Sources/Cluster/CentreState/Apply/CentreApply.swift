@@ -40,6 +40,7 @@ final class CentreApply {
     var linkedCards: LinkedCards?
     /// Rows that the columns of facts must read again.
     var factNotes = DirtyFactRows()
+    var watchChanges = WatchChanges()
     var indexing: CentreIndexing
     var downlinks: Downlinks
     /// Closed bodies.
@@ -128,6 +129,7 @@ final class CentreApply {
 
     private func adoptLaw(hasNewRules: Bool) {
         isLawChanged = true
+        watchChanges.renewsVersions = true
         preparer.adopt(law)
         // They were prepared by the former law.
         newCards = [:]
@@ -202,6 +204,7 @@ final class CentreApply {
         let isPastWrongClock = latestMilliseconds > leaderMilliseconds + UInt64(ClockWatch.wrongMilliseconds)
         let formerDay = Day(milliseconds: latestMilliseconds)
         latestMilliseconds = isPastWrongClock ? leaderMilliseconds : max(latestMilliseconds, leaderMilliseconds)
+        if Day(milliseconds: latestMilliseconds) != formerDay { watchChanges.renewsVersions = true }
         if Day(milliseconds: latestMilliseconds) < formerDay { try accounts.revertEarlyEvents() }
         switch batch.content {
         case .own(let entries):

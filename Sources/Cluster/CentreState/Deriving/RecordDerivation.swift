@@ -35,6 +35,8 @@ struct RecordDerivation: ApplyComponent {
         let (former, subjects) =
             renewsSubjects
             ? try SubjectRenewal(apply: apply).renew(previous, anchor) : try findSubjects(of: previous, anchor)
+        apply.watchChanges.note(previous, anchor: anchor)
+        for subject in subjects.values { apply.watchChanges.note(.subject(subject)) }
         try apply.indexing.learnNew(previous.keys, leadTo: UInt64(anchor))
         try apply.judge.raiseNew(
             apply.judge.brokenByLaterRates(previous) + apply.judge.unknownOrder(in: previous), previous, anchor)

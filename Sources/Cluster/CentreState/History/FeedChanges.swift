@@ -58,6 +58,7 @@ struct FeedChanges: ApplyComponent {
     /// Notes all records with this id if a restriction names it. `RestrictedCards` hides such records together.
     func noteRestricted(_ common: RecordID) throws {
         guard !law.nation.personal.matters(of: common).isEmpty else { return }
+        apply.watchChanges.renewsVersions = true
         for id in apply.preparer.names.ids(of: common) {
             // A rebuilt index lacks joined records, and voters must store the same rows.
             guard let anchor = try apply.known(id)?.opening.packed,

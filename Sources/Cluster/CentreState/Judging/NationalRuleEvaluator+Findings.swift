@@ -39,6 +39,7 @@ extension NationalRuleEvaluator {
             if try apply.holds.isConfirmed(finding, of: anchor) { return false }
             noteHold(OpenFinding(at: at, finding: finding), of: anchor, isWithdrawn: false)
         }
+        noteRemark(finding, of: anchor)
         let insert = try statements[.raiseFinding]
         try insert.run(
             anchor, at, finding.code, Int64(finding.severity.rawValue), finding.path, finding.other,
@@ -54,6 +55,11 @@ extension NationalRuleEvaluator {
         let (opening, at) = (LogAddress(packed: anchor), LogAddress(packed: one.at))
         guard apply.authors[opening.author]?.territory != apply.authors[at.author]?.territory else { return }
         apply.judging.reports.append(FindingReport(at: opening, finding: one.finding, isWithdrawn: isWithdrawn))
+    }
+
+    /// Notes a finding that the description of a search can show.
+    private func noteRemark(_ finding: Law.Finding, of anchor: Int64) {
+        if law.shownBeside.contains(finding.code) { apply.watchChanges.note(.record(anchor)) }
     }
 
     private func insertWaits(_ waits: [Token], of finding: Law.Finding, anchor: Int64) throws {
@@ -79,6 +85,7 @@ extension NationalRuleEvaluator {
     func withdraw(_ open: OpenFinding, of anchor: Int64, isTold: Bool) throws {
         let canHold = law.holding.codes.contains(open.finding.code)
         if canHold { noteHold(open, of: anchor, isWithdrawn: true) }
+        noteRemark(open.finding, of: anchor)
         let update = try statements[.withdrawFinding]
         try update.run(Int64(today.number), anchor, open.at, open.finding.code, open.finding.path, open.finding.other)
         try forgetWaits(of: anchor, code: open.finding.code, path: open.finding.path)

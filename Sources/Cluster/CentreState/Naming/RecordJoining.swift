@@ -140,6 +140,9 @@ struct RecordJoining: ApplyComponent {
         try PersonalDataErasure(apply: apply).keepTerms(terms, of: anchor)
         store.recent.withLock { $0.drop(anchor) }
         store.conflictIndex.noteChange(of: anchor)
+        // Findings and numbers of the record now belong to another one.
+        apply.watchChanges.renewsVersions = true
+        apply.watchChanges.note(.record(anchor))
         apply.judging.came[anchor] = nil
         apply.likeness.gone.insert(anchor)
     }

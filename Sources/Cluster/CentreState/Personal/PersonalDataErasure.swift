@@ -22,6 +22,7 @@ struct PersonalDataErasure: ApplyComponent {
     /// Carries out an act. Blocks and holds change no rows: answers look them up in the law in force.
     func take(_ act: PersonalAct, index: LogIndex) throws {
         guard act.verb == .destroy, let matter = law.nation.personal.matters[act.number] else { return }
+        apply.watchChanges.hasDestroyed = true
         var renamed = Renamed()
         let erasure = Erasure(matter: act.number, index: index)
         for (record, parts) in Dictionary(grouping: matter.parts, by: \.record).sorted(by: { $0.key < $1.key }) {
@@ -72,6 +73,9 @@ struct PersonalDataErasure: ApplyComponent {
         try keepFacts(of: before, after, anchor)
         after.facts = before.facts
         let former = Set(try apply.subjects(of: anchor).values)
+        apply.watchChanges.hasDestroyed = true
+        apply.watchChanges.note(before, anchor: anchor)
+        apply.watchChanges.note(subjects: former)
         // Persons of an earlier destruction keep their numbers. Otherwise more persons would be counted.
         try rename(after.closedSlots.subtracting(before.closedSlots), of: anchor, matter: erasure.matter, &renamed)
         // An equal element that the act does not name now counts on its own, and the persons behind it move.

@@ -17,6 +17,7 @@ struct PersonGrouping: ApplyComponent {
     ///   - cause: the entry that has changed them; nil for a decision.
     func settle(_ changed: [SubjectNumber], by cause: PersonLinker.Cause?) throws {
         let rows = apply.subjectRows(in: set)
+        apply.watchChanges.note(subjects: changed)
         var finder = PersonFinder(rows)
         let known = try changed.compactMap(rows.known)
         let persons = try finder.persons(changedBy: known)
@@ -37,6 +38,7 @@ struct PersonGrouping: ApplyComponent {
                 if new != place { try rows.store(new, of: subject) }
                 if person != place.person {
                     former[subject] = place.person
+                    apply.watchChanges.note(subjects: [subject, place.person, person])
                     if set == .present {
                         apply.factNotes.notePerson(of: subject)
                         try apply.feedChanges.noteRecords(of: subject)

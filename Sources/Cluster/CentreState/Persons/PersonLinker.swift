@@ -81,6 +81,9 @@ struct PersonLinker: ApplyComponent {
             try standings[subject] ?? (subject > last ? new : rows.standing(of: subject) ?? new)
         }
         try store(subjects, of: record, held: held, by: cause)
+        apply.watchChanges.note(subjects: all)
+        apply.watchChanges.note(record, anchor: cause.anchor)
+        if let previous { apply.watchChanges.note(previous, anchor: cause.anchor) }
         try noteDocumentNames(of: record, anchor: cause.anchor, isFirst: isFirst)
         var changed = try previous.map { try keepAnswers(of: $0, held, in: record, subjects, by: cause) } ?? []
         for (subject, standing) in zip(all, before) where !changed.contains(subject) {

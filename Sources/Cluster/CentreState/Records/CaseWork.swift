@@ -39,6 +39,7 @@ struct CaseWork: ApplyComponent {
         let entries = try apply.matters(in: set).entries(of: events)
         for entry in entries { try rows.insert(entry, try statements[.insertAccount, in: set]) }
         if set == .present { try apply.entryChanges.add(sealed, times: 1, connection) }
+        if set == .present { apply.watchChanges.note(sealed, events: events, entries: entries) }
         if let changes, before != Set(entries.map(StoredAccount.init)) {
             try changes.note(sealed, from: Array(before), to: entries.map(StoredAccount.init))
         }

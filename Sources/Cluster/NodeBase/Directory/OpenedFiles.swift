@@ -122,7 +122,7 @@ extension NodeError {
         case .foreign, .newer, .outdated, .unsafeSettings, .sumTooLarge: code = .refused
         case .wrongSecret: code = .forbidden
         case .damaged, .deletedIndex, .damagedLog, .shortLog, .failedSync: code = .damaged
-        case .incompleteIndex, .derivingPersons: code = .starting
+        case .incompleteIndex, .derivingPersons, .loadingWatchList: code = .starting
         case .notErased, .cannotApply, .failed: code = .inner
         }
         self.init(code, "\(error)", isDefinite: !error.isIndefinite)

@@ -77,8 +77,10 @@ final class Applier: Sendable {
             """, metadata: ["runs": "\(fatal.ends)"])
     }
 
-    /// Completes the search index, if rows are missing since the start, and then calls `whenIndexed`.
+    /// Completes the search index, if rows are missing since the start, and then calls `whenIndexed`. Also starts
+    /// to load the watch list.
     func completeIndex(listener: @escaping Listener, _ whenIndexed: @escaping @Sendable () -> Void) {
+        store.watch.start()
         guard store.index.lacks > 0 else { return whenIndexed() }
         let mustStart = state.withLock { state in
             state.whenIndexed = whenIndexed

@@ -13,6 +13,8 @@ package enum StorageError: Error, Hashable, Sendable {
     case incompleteIndex(lacks: UInt64)
     /// The centre derives the persons of a migrated store again, so an answer about them would be wrong.
     case derivingPersons
+    /// The centre has not read all open searches into memory yet.
+    case loadingWatchList
     /// The disk has lost a part of the Raft log that this node of the centre may have acknowledged.
     case damagedLog(folder: String, what: String)
     /// The log ends before an entry that this node has acknowledged.
@@ -50,7 +52,8 @@ package enum StorageError: Error, Hashable, Sendable {
         case .failedSync, .damaged, .deletedIndex, .damagedLog, .shortLog, .foreign, .newer, .outdated,
             .cannotApply, .unsafeSettings, .wrongSecret:
             true
-        case .full, .incompleteIndex, .derivingPersons, .locked, .notErased, .sumTooLarge, .failed: false
+        case .full, .incompleteIndex, .derivingPersons, .loadingWatchList, .locked, .notErased, .sumTooLarge, .failed:
+            false
         }
     }
 }
@@ -82,6 +85,11 @@ extension StorageError: CustomStringConvertible {
             After its upgrade, the centre reads all cards again to resolve identities. Until then it answers nothing \
             about persons, registers and statistics. Nothing was done. Try again later: `esep node status` shows the \
             progress.
+            """
+        case .loadingWatchList:
+            """
+            The centre is still reading the open searches after its start. Nobody was checked. Try again in a few \
+            seconds.
             """
         case .damagedLog(let folder, let what):
             """

@@ -1,0 +1,196 @@
+import Accounts
+import Law
+import Records
+import Storage
+import StoreBase
+
+/// Decrypts what cards state about one watched person. Blocked data are included, and destroyed data are not.
+struct WatchedCards {
+    /// A person on a card that is neither a query nor cancelled.
+    struct Party: Hashable, Sendable {
+        var anchor: Int64
+        var slot: UInt16
+        /// Number of the record's amendments. Its values change only together with this number.
+        var amendments: Int64
+        var subject: SubjectNumber
+        /// True if the subject does not determine the names: a BIN or a ruling has given it to the card.
+        var hasOwnNames: Bool
+        var documentName: Int64?
+        /// True if corrections have replaced somebody on the card.
+        var hasFormer: Bool
+    }
+
+    /// A stored record with its merged values.
+    struct Card {
+        var stored: CentreReading.Record
+        var merged: DescribedRecord
+    }
+
+    private let reading: CentreReading
+    private let preparer: CentrePreparer
+    /// Statements from an earlier reading of the same person.
+    private let known: [Party: [PartyIdentity]]
+    /// The last opened record. Most persons have one card, which is asked several questions.
+    private var last: Card?
+
+    /// Statements of the cards that were read in full.
+    private(set) var stated: [Party: [PartyIdentity]] = [:]
+    /// Records that are damaged, or have a block that did not open.
+    private(set) var unread: Set<Int64> = []
+    /// Subjects whose cards decide whether a former statement counts.
+    private(set) var formerSubjects: Set<SubjectNumber> = []
+
+    init(_ reading: CentreReading, _ preparer: CentrePreparer, known: [Party: [PartyIdentity]]) {
+        self.reading = reading
+        self.preparer = preparer
+        self.known = known
+    }
+
+    private var connection: Connection { reading.connection }
+
+    /// Returns nil if the record cannot be merged, which counts as unread.
+    mutating func card(_ anchor: Int64) throws -> Card? {
+        if let last, last.stored.anchor == anchor { return last }
+        do {
+            guard let stored = try reading.record(anchor) else { return nil }
+            if stored.documents.contains(where: { !$0.unread.isEmpty }) { unread.insert(anchor) }
+            if var merged = preparer.merge(stored) {
+                if let closure = stored.closure { merged.addClosedParties(closure) }
+                last = Card(stored: stored, merged: merged)
+                return last
+            }
+        } catch let error as StorageError where error.isDamage {
+            // One damaged card must not stop the checks of everybody else.
+        }
+        unread.insert(anchor)
+        return nil
+    }
+
+    /// Returns where cards describe a subject, by anchor. A card that an official has found to be about somebody else
+    /// than it says does not lead to that person.
+    func parties(of subject: SubjectNumber) throws -> [Party] {
+        try connection.rows(
+            """
+            SELECT link.record, party.slot, (SELECT count(*) FROM amendment WHERE amendment.record = link.record),
+                subject.numbered OR parted.at IS NOT NULL, name.subject,
+                EXISTS(SELECT 1 FROM former WHERE former.record = link.record)
+            FROM subject CROSS JOIN link ON link.subject = subject.number
+            CROSS JOIN party ON party.record = link.record AND party.subject = link.subject
+            LEFT JOIN parted ON parted.record = party.record AND parted.slot = party.slot
+            LEFT JOIN document_name AS name ON name.record = party.record AND name.slot = party.slot
+            WHERE subject.number = ? AND subject.matter IS NULL AND link.event IS NOT NULL AND IFNULL(parted.at, 0) = 0
+            ORDER BY link.record
+            """, Int64(subject.number)
+        ) { row in
+            Party(
+                anchor: row.integer(0), slot: UInt16(row.integer(1)), amendments: row.integer(2), subject: subject,
+                hasOwnNames: row.integer(3) != 0, documentName: row.optionalInteger(4), hasFormer: row.integer(5) != 0)
+        }
+    }
+
+    // MARK: Present statements
+
+    /// Returns the statements of these parties. Of cards with one subject and one name as in the document, only the
+    /// first is opened, because they say the same.
+    ///
+    /// - Parameter covered: parties whose statements the caller has.
+    mutating func statements(of parties: [Party], besides covered: [Party] = []) throws -> [PartyIdentity] {
+        func content(_ party: Party) -> [Int64] { [Int64(party.subject.number), party.documentName ?? 0] }
+        var seen = Set(covered.filter { !$0.hasOwnNames }.map(content))
+        var statements: [PartyIdentity] = []
+        for party in parties where !covered.contains(party) {
+            guard party.hasOwnNames || seen.insert(content(party)).inserted else { continue }
+            let own = try known[party] ?? card(party.anchor).map { Self.statements(in: party.slot, of: $0.merged) }
+            if !unread.contains(party.anchor) { stated[party] = own }
+            statements += own ?? []
+        }
+        return statements
+    }
+
+    /// Returns the displayed statement of a slot, and then those with the other values of its conflicts.
+    func readings(in slot: UInt16, of card: Card) -> [PartyIdentity] {
+        let (record, shown) = (card.merged, Self.statements(in: slot, of: card.merged))
+        // In another reading of a list, somebody else can have the slot.
+        guard !record.discrepancies.isEmpty, slot < record.kind.firstSlotOfList ?? .max else { return shown }
+        let view = preparer.law.nation.view(of: card.stored.documents, as: record.kind, isSuspect: \.isSuspect)
+        return shown + view.readings.flatMap { Self.statements(in: slot, of: record, $0) }
+    }
+
+    /// Returns the statement of a slot, and another one if the identity document has another name.
+    private static func statements(in slot: UInt16, of record: DescribedRecord, _ values: Values? = nil)
+        -> [PartyIdentity]
+    {
+        guard !record.closedSlots.contains(slot),
+            var party = record.kind.parties(in: values ?? record.values).first(where: { $0.slot == slot })
+        else { return [] }
+        party.slot = 0
+        guard let name = party.documentName, name != party.name else { return [party] }
+        var other = party
+        (other.name, other.previousNames, other.details) = (name, [], [:])
+        return [party, other]
+    }
+
+    // MARK: Former statements
+
+    /// Returns what a card stated about its person before corrections, without the IIN or BIN. A statement that any
+    /// card still makes belongs to that card's person.
+    mutating func formerStatements(of party: Party) throws -> [PartyIdentity] {
+        guard party.hasFormer else { return [] }
+        let rows = try connection.rows("SELECT place, slot, subject FROM former WHERE record = ?", party.anchor) {
+            (place: $0.integer(0), slot: UInt16($0.integer(1)), subject: SubjectNumber(UInt64($0.integer(2))))
+        }
+        var (slot, subject) = (party.slot, party.subject)
+        var statements: [PartyIdentity] = []
+        for (place, step) in Dictionary(grouping: rows, by: \.place).sorted(by: { $0.key > $1.key }) {
+            // If somebody was taken off a list, the next person has only moved into the slot.
+            if let moved = step.first(where: { $0.subject == subject }) {
+                slot = moved.slot
+            } else if let replaced = step.first(where: { $0.slot == slot }) {
+                subject = replaced.subject
+                formerSubjects.insert(subject)
+                guard try SearchRows(reading.store, connection).person(describedAs: subject) == nil,
+                    let card = try card(party.anchor)
+                else { continue }
+                statements += try self.statements(in: slot, of: card, before: place)
+            }
+        }
+        return statements.map(\.withoutNumber)
+    }
+
+    /// Returns the last statement of a slot that a check can find; empty if there was none.
+    func lastSearchable(in slot: UInt16, of card: Card) throws -> [PartyIdentity] {
+        guard card.stored.documents.count > 1 else { return [] }
+        let places = try connection.rows(
+            "SELECT DISTINCT place FROM amendment WHERE record = ? ORDER BY place DESC", card.stored.anchor
+        ) { $0.integer(0) }
+        for place in places {
+            let statements = try statements(in: slot, of: card, before: place)
+            if statements.contains(where: \.isSearchable) { return statements }
+        }
+        return []
+    }
+
+    /// - Parameter place: place of an amendment in the order in which the record's entries were applied.
+    private func statements(in slot: UInt16, of card: Card, before place: Int64) throws -> [PartyIdentity] {
+        let stored = card.stored
+        // Slots of a list change with each correction, so any destruction in the list counts.
+        if stored.closure?.parts.contains(where: { $0.slot == slot || $0.element != nil }) ?? false { return [] }
+        let later = Set(
+            try connection.rows("SELECT at FROM amendment WHERE record = ? AND place >= ?", stored.anchor, place) {
+                $0.integer(0)
+            })
+        let earlier = preparer.merge(stored.documents.filter { !later.contains($0.at.packed) }, accounted: stored.day)
+        return earlier.map { Self.statements(in: slot, of: $0) } ?? []
+    }
+}
+
+extension PartyIdentity {
+    /// True if a check can find somebody by this statement.
+    var isSearchable: Bool { ownNumber != nil || bin != nil || PlainPerson(self).isSearchable }
+
+    var withoutNumber: PartyIdentity {
+        var statement = self
+        (statement.iin, statement.bin) = (nil, nil)
+        return statement
+    }
+}
