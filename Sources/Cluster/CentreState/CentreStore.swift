@@ -44,7 +44,7 @@ package final class CentreStore: Sendable {
     let documentCount = DocumentCount()
     let openEntries = OpenEntryCounts()
     let watchMemory = WatchMemory()
-    let possibleMatches = PossibleMatches()
+    let possibleMatches: PossibleMatches
     private let revisions = Atomic<UInt64>(0)
     package let limitations = LimitationCache()
     package let conflictIndex = ConflictIndex()
@@ -69,11 +69,13 @@ package final class CentreStore: Sendable {
     ///   - catalogue: editions that are compiled into the program.
     ///   - authorities: keys that may sign decisions of the nation.
     ///   - verified: note of the decisions whose signatures need no further check; nil to verify all.
+    ///   - program: version of the program, for which saved results of comparing names are valid.
     ///   - isReadOnly: true for a command that only reads: no node has the store open, and the file stays unchanged.
     package init(
         path: String, owner: FileOwner, centre: String, catalogue: Catalogue,
         authorities: [SenderKey] = [], verified: VerifiedDecisions? = nil,
-        blind: BlindIndexKey, opening: any BlockDecryptor, index: NodeIndex, isReadOnly: Bool = false
+        blind: BlindIndexKey, opening: any BlockDecryptor, index: NodeIndex, program: String = "",
+        isReadOnly: Bool = false
     ) throws(StorageError) {
         let file = try DatabaseFile(
             path: path, schema: CentreSchema.schema, owner: owner, durability: .durable,
@@ -86,6 +88,7 @@ package final class CentreStore: Sendable {
         self.file = file
         storedUpgrade = Mutex(try file.read(StoredUpgrade.admitting))
         self.index = index
+        possibleMatches = PossibleMatches(program: program)
         applying = ApplyCrashMarker(besideStore: path)
         cluster = owner.cluster
         self.owner = owner

@@ -38,7 +38,7 @@ package struct CentreParts {
         let store = try CentreStore(
             path: files.directory.store, owner: files.owner, centre: AuthorName.centre.place, catalogue: catalogue,
             authorities: authorities, verified: files.verifiedDecisions,
-            blind: files.blind, opening: opener, index: index)
+            blind: files.blind, opening: opener, index: index, program: Release.version)
         let log = try RaftStore(
             path: files.directory.raftLog, owner: files.owner,
             founding: replica == CentreService.firstReplica ? .founding(voters: [replica]) : .joining,
