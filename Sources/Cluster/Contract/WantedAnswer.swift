@@ -78,7 +78,7 @@ package struct WantedAnswer: PlainAnswer, DescribedValue {
         case askFirst = "ask_first"
         /// The search can be about somebody else.
         case perhaps
-        /// No open search is shown, but the answer has gaps, or a conflict can hide a search.
+        /// No open search is shown, but the answer has gaps, needs a name, or a conflict can hide a search.
         case unknown
         case noOpenSearch = "no_open_search"
 
@@ -97,7 +97,7 @@ package struct WantedAnswer: PlainAnswer, DescribedValue {
         case deriving
         /// Too many persons fit to compare all of them.
         case notCompared = "not_compared"
-        /// More persons fit than the answer has.
+        /// More persons fit than the answer has. Clients must read it, because a centre can lag an upgrade.
         case cut
         /// The answer is about one person of a list, and another person of the list has an open search.
         case otherPerson = "other_person"
@@ -109,10 +109,14 @@ package struct WantedAnswer: PlainAnswer, DescribedValue {
         /// Person who has the entry.
         package var subject: String
         package var entry: SubjectAnswer.Account
+        /// True if the question fits only values that a correction has removed from the notice.
+        @OptionalMember package var isByRemovedValue: Bool = false
+        /// Line of this search; only if the request names a language.
+        @OptionalMember package var text: String? = nil
     }
 
     package var state: State
-    /// The first line in English.
+    /// The first line, in English unless the request names a language.
     @OptionalMember package var text: String? = nil
     /// True if any of `searches`, also a possible match, says that the person is armed.
     @OptionalMember package var isArmed: Bool = false
@@ -131,70 +135,62 @@ package struct WantedAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var conflicts: [ConflictMark] = []
     /// Senders whose legacy registers are still being loaded.
     @OptionalMember package var openLoads: [String] = []
+    /// True if a notice without an IIN can be about the holder of the IIN, whose name the centre does not know.
+    @OptionalMember package var needsName: Bool = false
 }
 
 extension WantedAnswer {
-    /// Decides whether the person of a question is wanted.
+    /// Creates the verdict that follows from these searches, and from what the check could not see.
     ///
-    /// - Parameter chosen: the found person whom the reader has picked from the list; nil for the whole answer.
-    package init(_ answer: PersonFindAnswer, about chosen: SubjectAnswer? = nil) {
-        let fitting = answer.subjects.filter { !$0.isSomebodyElse }
-        var subjects = chosen.map { [$0] } ?? fitting
-        // A search that only resembles such a person would leave the first line when somebody fits better.
-        for place in subjects.indices where chosen == nil && subjects[place].isApproximate {
-            (subjects[place].perhaps, subjects[place].searchesLeftOut) = ([], 0)
-        }
-        // Two holders of one IIN, or namesakes of one birthday: the question does not say which of them is meant.
-        let isOnePerson = answer.subjects.count(where: \.isCertain) == 1
-        let all = subjects.flatMap {
-            Self.searches(of: $0, isMeant: chosen != nil || isOnePerson && $0.isCertain)
-        }
+    /// - Parameter searches: the likeliest first.
+    package init(
+        searches: [Search], leftOut: UInt64 = 0, gaps: [Gap] = [], conflicts: [ConflictMark] = [],
+        openLoads: [String] = [], freshness: [FreshnessAnswer] = [], needsName: Bool = false
+    ) {
         var numbers: Set<String> = []
-        let searches = all.sorted { $0.urgency < $1.urgency }.filter { numbers.insert($0.entry.number).inserted }
-        let omitted = chosen == nil ? answer.searchesLeftOut : 0
-        let leftOut = Self.leftOut(of: subjects, omitted: omitted, shown: searches)
-        let isCut = chosen == nil && answer.isCut || subjects.contains { $0.searchesLeftOut > 0 }
-        let isPartlyCompared = answer.isPartlyCompared || subjects.contains(where: \.isPartlyCompared)
-        let hasOthers = fitting.contains { !Self.searches(of: $0, isMeant: false).isEmpty }
-        let gaps: [(Gap, Bool)] = [
-            (.unreadable, answer.unreadRecords != nil),
-            (.deriving, answer.derivedPercent != nil && !answer.areSearchesDerived),
-            (.notCompared, isPartlyCompared), (.cut, isCut && !isPartlyCompared && leftOut == 0),
-            (.otherPerson, chosen != nil && searches.isEmpty && (hasOthers || answer.searchesLeftOut > 0)),
-        ]
-        let open = gaps.filter(\.1).map(\.0)
+        let searches = searches.sorted { $0.urgency < $1.urgency }.filter { numbers.insert($0.entry.number).inserted }
+        let refused = freshness.filter(\.refused).map(\.territory)
+        let canHideSearch = !gaps.isEmpty || needsName || !refused.isEmpty || conflicts.contains(where: \.affectsWanted)
         self.init(
-            state: searches.first?.state ?? (leftOut > 0 ? .perhaps : open.isEmpty ? .noOpenSearch : .unknown),
+            state: searches.first?.state ?? (leftOut > 0 ? .perhaps : canHideSearch ? .unknown : .noOpenSearch),
             searches: searches)
         isArmed = searches.contains(where: \.isArmed)
-        self.leftOut = leftOut
-        self.gaps = open
-        openLoads = answer.openLoads
-        conflicts = answer.conflicts.filter { searches.first?.entry.conflicts.contains($0) != true }
-        if state == .noOpenSearch, conflicts.contains(where: \.affectsWanted) { state = .unknown }
-        refusedTerritories = answer.freshness.filter(\.refused).map(\.territory)
-        if state == .noOpenSearch, !refusedTerritories.isEmpty { state = .unknown }
-        let listed = chosen == nil ? answer.subjects.flatMap { Self.searches(of: $0, isMeant: false) } : []
-        wantedNamesakes = UInt64(Set(listed.map(\.subject)).subtracting(searches.map(\.subject)).count)
-        silentTerritories = UInt64(answer.freshness.count { $0.isSilent && !$0.refused })
+        (self.leftOut, self.gaps, self.openLoads, self.needsName) = (leftOut, gaps, openLoads, needsName)
+        self.conflicts = conflicts.filter { searches.first?.entry.conflicts.contains($0) != true }
+        refusedTerritories = refused
+        silentTerritories = UInt64(freshness.count { $0.isSilent && !$0.refused })
+    }
+
+    /// Creates the view for a reader who has picked one of the found persons.
+    ///
+    /// - Parameter chosen: nil for the centre's verdict on the whole question.
+    package init(_ answer: PersonFindAnswer, about chosen: SubjectAnswer?) {
+        // A response without a verdict clears nobody.
+        let whole = answer.wanted ?? WantedAnswer(searches: [], gaps: [.notCompared])
+        guard let chosen else {
+            self = whole
+            return
+        }
+        let removed = Set(whole.searches.filter(\.isByRemovedValue).map(\.entry.number))
+        let own = chosen.accounts.filter(\.isOpenSearch).map { entry in
+            Search(
+                entry, of: chosen.subject, isMeant: true, isLinkedByAct: !chosen.bonds.isEmpty,
+                isByRemovedValue: removed.contains(entry.number))
+        }
+        let possible = chosen.perhaps.flatMap { other in
+            other.accounts.filter(\.isOpenSearch).map { Search($0, of: other.subject, isMeant: false) }
+        }
+        var gaps = whole.gaps
+        if chosen.isPartlyCompared, !gaps.contains(.notCompared) { gaps.append(.notCompared) }
+        if own.isEmpty, possible.isEmpty, !whole.searches.isEmpty || whole.leftOut > 0 { gaps.append(.otherPerson) }
+        self.init(
+            searches: own + possible, leftOut: chosen.searchesLeftOut, gaps: gaps,
+            conflicts: Set(answer.conflicts + whole.conflicts).sorted { $0.record < $1.record },
+            openLoads: answer.openLoads, freshness: answer.freshness, needsName: whole.needsName)
     }
 
     /// True if the centre has and can read all data that it should have compared.
-    package var isComplete: Bool { gaps.isEmpty && refusedTerritories.isEmpty }
-
-    /// Returns how many wanted persons the answer lacks at least. The list of found persons, and each list of persons
-    /// who are perhaps the same, can leave out the same people, or people whom another list shows.
-    ///
-    /// - Parameter omitted: wanted persons whom the list of found persons lacks.
-    private static func leftOut(of subjects: [SubjectAnswer], omitted: UInt64, shown: [Search]) -> UInt64 {
-        func persons(_ searches: [Search]) -> UInt64 { UInt64(Set(searches.map(\.subject)).count) }
-        let listed = subjects.filter { subject in subject.accounts.contains { $0.isOpenSearch } }
-        var most = omitted + UInt64(listed.count)
-        for subject in subjects {
-            most = max(most, subject.searchesLeftOut + persons(Self.searches(of: subject, isMeant: false)))
-        }
-        return most - min(most, persons(shown))
-    }
+    package var isComplete: Bool { gaps.isEmpty && refusedTerritories.isEmpty && !needsName }
 
     /// Creates the first line of one entry; nil if the entry is no open search.
     package init?(_ account: AccountAnswer) {
@@ -202,32 +198,32 @@ extension WantedAnswer {
         var entry = SubjectAnswer.Account(
             type: account.type, number: account.number, state: account.state, remarks: account.remarks)
         (entry.search, entry.tie, entry.grounds) = (account.search, account.tie, account.grounds)
-        self.init(state: entry.isDoubted ? .askFirst : .wanted, searches: [])
-        searches = [Search(state: state, subject: "", entry: entry)]
-        isArmed = searches[0].isArmed
-    }
-
-    /// - Parameter isMeant: false if the person only resembles the person of the question.
-    private static func searches(of subject: SubjectAnswer, isMeant: Bool) -> [Search] {
-        let own = subject.accounts.filter(\.isOpenSearch).map { entry in
-            // Names and birth date join a card to a person. Another region of birth can still show a namesake, unless
-            // an official has decided. One person can have two identity documents.
-            let isContradicted = entry.tie.map { tie in
-                !tie.isByNumberOrPaper && tie.byOtherCards && subject.bonds.isEmpty
-                    && tie.facts.differs.contains { $0 != "paper" }
-            }
-            return Search(
-                state: !isMeant || isContradicted == true ? .perhaps : entry.isDoubted ? .askFirst : .wanted,
-                subject: subject.subject, entry: entry)
-        }
-        return own
-            + subject.perhaps.flatMap { other in
-                other.accounts.filter(\.isOpenSearch).map { Search(state: .perhaps, subject: other.subject, entry: $0) }
-            }
+        self.init(searches: [Search(entry, of: "", isMeant: true, isLinkedByAct: true)])
     }
 }
 
 extension WantedAnswer.Search {
+    /// Decides how certain it is that an open search is about the person of a question.
+    ///
+    /// - Parameters:
+    ///   - isMeant: false if `subject` only resembles the person of the question.
+    ///   - isLinkedByAct: true if an official has linked cards of `subject`.
+    package init(
+        _ entry: SubjectAnswer.Account, of subject: String, isMeant: Bool, isLinkedByAct: Bool = false,
+        isByRemovedValue: Bool = false
+    ) {
+        // Names and birth date join a card to a person. Another region of birth can still show a namesake, unless
+        // an official has decided. One person can have two identity documents.
+        let isContradicted = entry.tie.map { tie in
+            !tie.isByNumberOrPaper && tie.byOtherCards && !isLinkedByAct && tie.facts.differs.contains { $0 != "paper" }
+        }
+        let isDoubted = entry.isDoubted || isByRemovedValue
+        self.init(
+            state: !isMeant || isContradicted == true ? .perhaps : isDoubted ? .askFirst : .wanted, subject: subject,
+            entry: entry)
+        self.isByRemovedValue = isByRemovedValue
+    }
+
     package var isArmed: Bool { entry.search?.isArmed == true }
 
     /// Sorts by state, then by measure, then by fit. A notice without a measure can mean a detention.
@@ -239,12 +235,14 @@ extension WantedAnswer.Search {
 }
 
 extension PersonFindAnswer {
-    /// Returns the answer with `wanted`. Persons with an open search come first. Entries keep their released order.
-    package func answeringFirst() -> PersonFindAnswer {
-        var answer = self
-        let wanted = WantedAnswer(answer)
+    /// Returns the answer with its verdict. Persons with an open search come first. Entries keep their released order.
+    package func answering(_ verdict: WantedAnswer) -> PersonFindAnswer {
+        var (answer, wanted) = (self, verdict)
+        let listed = subjects.flatMap { [($0.subject, $0.accounts)] + $0.perhaps.map { ($0.subject, $0.accounts) } }
+        let searched = Set(listed.filter { $0.1.contains(where: \.isOpenSearch) }.map(\.0))
+        wanted.wantedNamesakes = UInt64(searched.subtracting(verdict.searches.map(\.subject)).count)
         func place(_ subjects: [String]) -> Int {
-            wanted.searches.firstIndex { subjects.contains($0.subject) } ?? .max
+            verdict.searches.firstIndex { subjects.contains($0.subject) } ?? .max
         }
         answer.subjects.sort { one, other in
             let places = [one, other].map { (place([$0.subject]), place($0.perhaps.map(\.subject))) }

@@ -61,13 +61,16 @@ package struct WantedListRequest: PlainRequest, DescribedValue {
 package struct WantedListAnswer: PlainAnswer, DescribedValue {
     package static let schema = Schema("WantedListAnswer", Self.self)
 
-    /// Result of one row. Exactly one member is present.
+    /// Result of one row. It has either `wanted` or `refusal`.
     package struct Row: PlainAnswer {
         @OptionalMember package var wanted: WantedAnswer?
         /// Reason why the row was not checked.
         @OptionalMember package var refusal: ProblemAnswer?
+        /// Matching cards of a territory that could not reach the centre.
+        @OptionalMember package var local: RecordListAnswer?
 
-        package init(wanted: WantedAnswer? = nil, refusal: ProblemAnswer? = nil) {
+        package init(wanted: WantedAnswer? = nil, refusal: ProblemAnswer? = nil, local: RecordListAnswer? = nil) {
+            self.local = local
             self.wanted = wanted
             self.refusal = refusal
         }

@@ -36,6 +36,7 @@ package struct WantedWords {
         if answer.searches.count > 1 { counts.append(fill(Self.further, String(answer.searches.count - 1))) }
         if answer.leftOut > 0 { counts.append(fill(Self.leftOut, String(answer.leftOut))) }
         line.parts += counts + answer.gaps.map { Self.words(for: $0)[language] }
+        if answer.needsName { line.parts.append(Self.addName[language]) }
         if let gap = GapWords.refusedLogs(of: answer.refusedTerritories) { line.parts.append(gap[language]) }
         if !answer.openLoads.isEmpty { line.parts.append(fill(Self.loading, answer.openLoads.abridged)) }
         if answer.searches.isEmpty, answer.wantedNamesakes > 0 {
@@ -47,12 +48,24 @@ package struct WantedWords {
         return line
     }
 
+    /// Returns the answer with its first line as `text`.
+    ///
+    /// - Parameter withSearches: true to add the line of each search, too.
+    package func phrased(_ answer: WantedAnswer, withSearches: Bool = false) -> WantedAnswer {
+        var phrased = answer
+        phrased.text = line(answer).text
+        for place in answer.searches.indices where withSearches {
+            phrased.searches[place].text = line(answer.searches[place]).text
+        }
+        return phrased
+    }
+
     /// Returns the line of one open search.
     package func line(_ found: WantedAnswer.Search) -> Line {
         let (entry, search) = (found.entry, found.entry.search)
         let person = search.flatMap(person)
         let tie = entry.tie.map { Self.tie($0, in: language) }
-        let doubts = doubts(about: entry)
+        let doubts = (found.isByRemovedValue ? [Self.byRemovedValue[language]] : []) + doubts(about: entry)
         let measure = search.map(measure)
         let matter = [
             search.map { fill(Self.since, day($0.since)) }, search.flatMap(reason),
@@ -211,7 +224,12 @@ package struct WantedWords {
 
     private func day(_ text: String) -> String { text.split(separator: "-").reversed().joined(separator: ".") }
 
-    private func fill(_ labels: Labels, _ text: String) -> String { labels[language].replacing("{1}", with: text) }
+    /// Replaces the one `{1}`. It works on bytes, because `replacing` is slow, and each wanted check fills several.
+    private func fill(_ labels: Labels, _ text: String) -> String {
+        let template = labels[language]
+        guard let start = template.utf8.firstIndex(of: UInt8(ascii: "{")) else { return template }
+        return String(template[..<start]) + text + template[template.utf8.index(start, offsetBy: 3)...]
+    }
 }
 
 // MARK: Texts
@@ -264,6 +282,14 @@ extension WantedWords {
     private static let conflict = Labels(
         en: "another card contradicts this search", kk: "басқа карточка бұл іздеуге қайшы келеді",
         ru: "другая карточка противоречит этому розыску")
+    private static let byRemovedValue = Labels(
+        en: "a correction has removed these details from the notice",
+        kk: "түзету бұл деректерді іздеу карточкасынан алып тастады",
+        ru: "исправление удалило эти сведения из розыскной карточки")
+    private static let addName = Labels(
+        en: "the IIN alone cannot be compared with notices that have no IIN; add the name and check again",
+        kk: "ЖСН-ді ЖСН-і жоқ іздеу карточкаларымен салыстыру мүмкін емес; аты-жөнін қосып, қайта тексеріңіз",
+        ru: "один ИИН нельзя сравнить с розыскными карточками без ИИН; добавьте ФИО и повторите проверку")
     private static let further = Labels(
         en: "further open searches below: {1}", kk: "төменде тағы іздеулер бар: {1}", ru: "ещё розысков ниже: {1}")
     private static let leftOut = Labels(

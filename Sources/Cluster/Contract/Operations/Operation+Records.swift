@@ -155,6 +155,7 @@ extension Operation {
         .post(
             "/v1/persons/wanted", .centre,
             "Check whether a person or organisation is wanted. Returns only the verdict and the notices. Audited.",
+            query: [.language],
             example: PersonFindRequest(
                 surname: "Ахметов", name: "Ержан", birth: "1985-07-07", basis: exampleBasis, purpose: examplePurpose),
             answer: .one(WantedCheckAnswer.self)))
@@ -163,6 +164,7 @@ extension Operation {
         .post(
             "/v1/persons/wanted/list", .centre,
             "Check up to \(WantedListRequest.maxRows) persons or organisations at once. Each row is audited.",
+            query: [.language],
             example: WantedListRequest(
                 rows: [
                     .init(
