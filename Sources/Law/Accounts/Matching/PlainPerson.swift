@@ -1,25 +1,136 @@
 package import Law
 
-/// One decrypted statement or question about a person or an organisation, prepared for comparison.
+/// One decrypted statement or question about a person or an organisation, prepared for comparison. It depends on ICU,
+/// so it decides only whom an answer shows, and nothing that voters store.
 package struct PlainPerson: Sendable {
+    /// The most words in one field that are all compared.
+    package static let maxWords = PlainName.maxTerms / 2
+    /// The most letters of one word that are all compared.
+    package static let maxLetters = SoundDistance.maxSounds
+    /// Previous names, names of an organisation, and identity documents that count.
+    private static let maxValues = 64
+
     /// The IIN or BIN.
     package let number: String?
     package let isEntity: Bool
+    let names: [PlainName]
+    /// Initials that a question gives instead of first name and patronymic (`PlainWord.initials`); 0 for none.
+    let initials: (name: UInt64, patronymic: UInt64)
+    let birth: PlainBirth
+    let papers: [PaperNumber]
+    /// Hashes of the names of an organisation. A question with only a surname can mean an organisation, too.
+    let entityNames: [UInt64]
+    let sex: String?
+    let citizenship: String?
 
+    /// - Parameter year: the year of birth, if a question has no date.
     package init(_ party: PartyIdentity, year: Int? = nil) {
         (number, isEntity) = (party.isEntity ? party.bin : party.ownNumber, party.isEntity)
+        var present = party.name
+        initials = present?.removeInitialsForComparison() ?? (0, 0)
+        let all = [present, party.documentName].compactMap(\.self) + party.previousNames.prefix(Self.maxValues)
+        names = party.isEntity ? [] : PlainName.divisions(of: all)
+        birth = PlainBirth(party, year: year)
+        papers = Array(party.paperNumbers.prefix(Self.maxValues))
+        let alone = party.name.flatMap { $0.name.isEmpty && $0.patronymic.isEmpty ? [$0.surname] : nil } ?? []
+        entityNames = (party.isEntity ? Array(party.entityNames.prefix(Self.maxValues)) : alone).map(EntityName.key)
+            .filter { !$0.isEmpty }.map(UInt64.init(hashing:))
+        sex = party.sex == "U" ? nil : party.sex
+        citizenship = party.citizenship
     }
 
-    package var isSearchable: Bool { number != nil }
-    package var wordCount: Int { 0 }
-    package var keys: [UInt64] { [] }
-    package var probes: [UInt64] { [] }
-    package func fit(_ card: PlainPerson) -> PersonFit { number != nil && number == card.number ? .close : .none }
-    package func comparison(with cards: [PlainPerson]) -> PersonComparison { PersonComparison() }
-    package func points(for card: PlainPerson) -> Int { 0 }
-    package static func forgetWords() {}
+    /// Removes all words from the cache that persons share. Call it after a destruction.
+    package static func forgetWords() { PlainWord.emptyCache() }
+
+    /// The number of surname, first name and patronymic that can be compared. Initials do not count.
+    package var wordCount: Int { names.map { [.surname, .name, .patronymic].count(where: $0.has) }.max() ?? 0 }
+
+    /// True if the facts are enough to fit a card.
+    package var isSearchable: Bool {
+        if number != nil || !papers.isEmpty || isEntity && !entityNames.isEmpty { return true }
+        return wordCount > 1 || wordCount == 1 && (birth.isStated || initials != (0, 0))
+    }
+
+    /// Returns how well a card fits this question. Different IINs are not considered: `WatchList` knows those of all
+    /// cards.
+    package func fit(_ card: PlainPerson) -> PersonFit {
+        if number != nil && number == card.number { return .close }
+        if card.isEntity { return entityNames.contains(where: card.entityNames.contains) ? .loose : .none }
+        let paper = paperAgreement(with: card)
+        if paper == .same { return .close }
+        let born = birth.agreement(with: card.birth)
+        var best = paper == .near && !(born == .different && hasOtherName(than: card)) ? PersonFit.loose : .none
+        let isOtherSex = sex != nil && card.sex != nil && sex != card.sex
+        // Only beside the same date can other facts outweigh another surname.
+        forEachAgreement(with: card, leastOfSurname: born >= .firstOfYear ? 0 : WordLikeness.weak) { agreement in
+            best = max(best, agreement.fit(birth: born, isOtherSex: isOtherSex))
+        }
+        // The date in an IIN only suggests a match.
+        return best == .close && birth.stated.agreement(with: card.birth.stated) < .firstOfYear ? .loose : best
+    }
+
+    /// Compares the identity documents. Only a number that is no filler, of the same state, is `.same`.
+    func paperAgreement(with card: PlainPerson) -> SoughtPerson.Agreement {
+        guard !papers.isEmpty, !card.papers.isEmpty else { return .missing }
+        let isOtherState = citizenship != nil && card.citizenship != nil && citizenship != card.citizenship
+        if !isOtherState, papers.contains(where: { own in !own.isFiller && card.papers.contains { $0.key == own.key } })
+        {
+            return .same
+        }
+        return papers.contains { own in card.papers.contains { $0.digits == own.digits } } ? .near : .different
+    }
+
+    private func hasOtherName(than card: PlainPerson) -> Bool {
+        var (isCompared, isSimilar) = (false, false)
+        forEachAgreement(with: card) { agreement in
+            for word in [agreement.surname, agreement.name].compactMap(\.self) where !word.isInitial {
+                isCompared = true
+                isSimilar = isSimilar || word.percent >= WordLikeness.near
+            }
+        }
+        return isCompared && !isSimilar
+    }
+
+    /// Calls `body` for each division of both names, also with surname and first name exchanged.
+    ///
+    /// - Parameter leastOfSurname: agreements with a less similar surname are omitted, which saves most comparisons.
+    func forEachAgreement(with card: PlainPerson, leastOfSurname: Int = 0, _ body: (NameAgreement) -> Void) {
+        for own in names {
+            for theirs in card.names {
+                for isCrossed in [false, true] {
+                    let surname = own.likeness(of: .surname, to: theirs, in: isCrossed ? .name : .surname)
+                    guard surname?.percent ?? .max >= leastOfSurname else { continue }
+                    let place = isCrossed ? PlainName.Place.surname : .name
+                    let name =
+                        own.likeness(of: .name, to: theirs, in: place)
+                        ?? theirs.likeness(ofInitial: initials.name, in: place)
+                    let patronymic =
+                        own.likeness(of: .patronymic, to: theirs, in: .patronymic)
+                        ?? theirs.likeness(ofInitial: initials.patronymic, in: .patronymic)
+                    // Exchanging the places must not hide a contradiction by comparing nothing.
+                    if isCrossed, surname == nil, name == nil { continue }
+                    body(NameAgreement(surname: surname, name: name, patronymic: patronymic, isCrossed: isCrossed))
+                }
+            }
+        }
+    }
 }
 
-package enum EntityName {
-    package static func key(_ name: String) -> String { Names.fold(name) }
+extension PartyIdentity.Name {
+    /// Removes the initials, and returns them as `PlainWord.initials`.
+    fileprivate mutating func removeInitialsForComparison() -> (name: UInt64, patronymic: UInt64) {
+        let texts = [surname, name, patronymic]
+        guard texts.contains(where: Self.mayHaveInitial), !texts.joined().unicodeScalars.contains(where: \.isSyllable)
+        else { return (0, 0) }
+        // A letter that begins a first name is a syllable: Ким Ю Ин.
+        if name.dropFirst().first == " ", Names.hasWord(name) { return (0, 0) }
+        let initials = removeInitials()
+        func sounds(_ initial: String?) -> UInt64 { initial.flatMap { PlainWord.word($0)?.initials } ?? 0 }
+        return (sounds(initials.name), sounds(initials.father))
+    }
+
+    /// False for a single word, which most fields are. Dividing a text into words takes longer than this test.
+    private static func mayHaveInitial(_ text: String) -> Bool {
+        !text.isEmpty && (!Names.hasWord(text) || text.unicodeScalars.contains { $0 == "." || Blanks.isBlank($0) })
+    }
 }

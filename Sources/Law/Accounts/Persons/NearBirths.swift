@@ -24,15 +24,16 @@ extension Day {
     private static func years(near year: Int) -> [Int] { numbers(near: year, digits: 4).filter(birthYears.contains) }
 
     private static func numbers(near number: Int, digits count: Int) -> [Int] {
-        var near: Set<Int> = []
+        var near: [Int] = []
+        near.reserveCapacity(10 * count)
         for (place, weight) in [1, 10, 100, 1_000].prefix(count).enumerated() {
             let digit = number / weight % 10
-            for other in 0...9 { near.insert(number + (other - digit) * weight) }
+            for other in 0...9 where other != digit { near.append(number + (other - digit) * weight) }
             guard place + 1 < count else { continue }
             let next = number / weight / 10 % 10
-            near.insert(number + (next - digit) * weight + (digit - next) * weight * 10)
+            if next != digit { near.append(number + (next - digit) * weight + (digit - next) * weight * 10) }
         }
-        return near.subtracting([number]).sorted()
+        return near
     }
 }
 
