@@ -55,19 +55,30 @@ struct ValueConflicts {
 
     /// Returns the records with conflicts that match a query by any value.
     func anchors(matching query: SubjectQuery) throws(NodeError) -> (anchors: [Int64], isPartial: Bool) {
-        let search = PartySearch(query.party, year: query.year)
-        // A compatible card has a key of a small set. The large ones find mistyped dates, and a word beside an initial.
-        let keys = search.names.keySets.filter { $0.least == 1 && $0.keys.count < 50 }.flatMap(\.keys)
-        let terms = search.terms.union(keys.map(Self.term))
-        let candidates = try queries.store.conflictIndex.candidates(with: terms, list: list, read: content)
+        lazy var search = PartySearch(query.party, year: query.year)
+        let candidates = try queries.store.conflictIndex.candidates(
+            with: Self.terms(of: search), list: list, read: content)
         var found: [Int64] = []
         for anchor in candidates.anchors {
             guard let record = try record(at: anchor) else { continue }
             // A restriction hides everything except a wanted notice.
             let visible = affectsWanted(record.kind.code) ? record.unrestricted : record
-            if visible.possibleParties.contains(where: { search.match($0) >= .compatible }) { found.append(anchor) }
+            let parties = try parties(of: visible, at: anchor)
+            if parties.contains(where: { search.match($0) >= .compatible }) { found.append(anchor) }
         }
         return (found, candidates.isPartial)
+    }
+
+    /// Returns whom a record can be about. A conflict can hide a search from a check by any card of the person.
+    private func parties(of record: ReadRecord, at anchor: Int64) throws(NodeError) -> [PartyIdentity] {
+        guard affectsWanted(record.kind.code) else { return record.possibleParties }
+        return try record.possibleParties + NodeError.translated(queries.store.subjects.identities(affectedBy: anchor))
+    }
+
+    private static func terms(of search: PartySearch) -> Set<SearchTerm> {
+        // A compatible card has a key of a small set. The large ones find mistyped dates, and a word beside an initial.
+        let keys = search.names.keySets.filter { $0.least == 1 && $0.keys.count < 50 }.flatMap(\.keys)
+        return search.terms.union(keys.map(term))
     }
 
     private static func term(_ key: PersonTie) -> SearchTerm { SearchTerm(domain: "\(key.high)", text: "\(key.low)") }
@@ -85,7 +96,7 @@ struct ValueConflicts {
         // The edition of the record can take effect a moment after its transaction.
         guard let record = try record(at: anchor) else { return ConflictIndex.Content(terms: [], isComplete: false) }
         return ConflictIndex.Content(
-            terms: Set(record.unrestricted.possibleParties.flatMap(Self.terms)),
+            terms: Set(try parties(of: record.unrestricted, at: anchor).flatMap(Self.terms)),
             isComplete: !record.documents.contains(where: \.isUnread))
     }
 
