@@ -73,7 +73,7 @@ struct DecryptedSearchTests {
         #expect(try namesakes("Zaitceva", "Julia", "1882-02-03", iin: "800507100014") == [])
     }
 
-    @Test func aNameInAnotherScriptIsFoundByItsBirthDate() throws {
+    @Test func aNameInAnotherScriptIsFound() throws {
         almaty.register("CR-2", "P1", StatedPerson("ბერიძე გიორგი").fields)
         almaty.register("CR-2", "P2", StatedPerson("Петренко Богдан").fields)
         try fixture.send(almaty)

@@ -63,6 +63,11 @@ struct PersonQuestionTests {
         #expect(party.birthDay == Day(text: "1985-07-07"))
     }
 
+    @Test func aWholeNameIsDividedBesideANumberToo() throws {
+        let query = try SubjectQuery(Self.request(iin: "850707100017", "-", "Ким О. И."))
+        #expect(query.party.name == .init(surname: "Ким О. И.", name: "", patronymic: ""))
+    }
+
     @Test func aDecomposedLetterIsComposed() throws {
         let name = try #require(try SubjectQuery(Self.request("Заи\u{306}цев", "Илья")).party.name)
         #expect(name.surname.unicodeScalars.elementsEqual("Зайцев".unicodeScalars))

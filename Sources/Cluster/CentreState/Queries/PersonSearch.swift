@@ -57,27 +57,23 @@ extension CentreSubjects {
     }
 
     /// Adds the organisations of the name, and the persons of the birth date whose names fit by distance. Only the
-    /// cards of persons with an open entry are opened, unless the name is in a script that has no stored keys.
+    /// cards of persons with an open entry are opened.
     private func addingDecrypted(
         to found: FoundPersons, for party: PartyIdentity, _ rows: SearchRows, _ connection: Connection
     ) throws -> (all: FoundPersons, added: Set<SubjectNumber>) {
         guard !party.entityNames.isEmpty || party.name != nil else { return (found, []) }
         let fitting = Set(found.all.filter { $0.fit > .none }.map(\.number))
-        let name = party.name.map { $0.surname + $0.name + $0.patronymic } ?? ""
-        let lacksKeys = name.contains(where: \.isLetter) && Names.fold(name).isEmpty
         let holders = found.all.filter { $0.hasNumber && $0.mentions.isEmpty }.map(\.number)
         let similar = try similar(to: [party], holders: holders, rows, connection) { person in
-            try !fitting.contains(person) && (lacksKeys || rows.openEntry(of: person) > .none)
+            try !fitting.contains(person) && rows.openEntry(of: person) > .none
         }
         let named = try organisations(named: party, rows, connection)
         let added = (similar.found + named.found).filter { !fitting.contains($0.number) }
         let numbers = Set(added.map(\.number))
-        // Without keys, a number or a date, only the watch list has been compared.
-        let isBlind = lacksKeys && party.birthDay == nil && party.iin == nil && party.documentNumbers.isEmpty
         let all = FoundPersons(
             asked: found.all.filter { !numbers.contains($0.number) } + added,
             isPartlyCompared: found.isPartlyCompared || similar.isCut,
-            isCut: found.choice(of: found.all.count).isCut || named.isCut || isBlind)
+            isCut: found.choice(of: found.all.count).isCut || named.isCut)
         return (all, numbers)
     }
 

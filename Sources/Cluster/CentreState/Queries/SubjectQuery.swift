@@ -1,3 +1,4 @@
+import Accounts
 package import Law
 
 /// Search for a person or an organisation.

@@ -1,6 +1,7 @@
 package import Accounts
 package import Law
 import Records
+import StoreBase
 
 /// Search for a person or organisation in single cards. A number or the name is enough, because a card can lack either.
 package struct PartySearch: Sendable {
@@ -29,22 +30,7 @@ package struct PartySearch: Sendable {
 
 extension ReadRecord {
     /// The displayed values, and then the values as each author of a conflicting value intended them.
-    package var readings: [Values] {
-        let merged = merged
-        let shown = Values(merged.shownValues)
-        let choices = merged.fields.filter(\.isDiscrepancy).flatMap { field in
-            field.candidates.map { candidate in
-                (
-                    author: candidate.at.author,
-                    values: candidate.values.map { FieldValue(field: field.field, value: $0) }
-                )
-            }
-        }
-        let intended = Set(choices.map(\.author)).sorted().map { author in
-            choices.filter { $0.author == author }.flatMap(\.values)
-        }
-        return [shown] + (intended + choices.map(\.values)).map { shown.replacing(by: $0) }
-    }
+    package var readings: [Values] { merged.readings }
 
     /// Persons and organisations of all readings.
     package var possibleParties: [PartyIdentity] { readings.flatMap(kind.parties) }

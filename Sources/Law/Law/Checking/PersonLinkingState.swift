@@ -1,3 +1,5 @@
+import Alphabets
+
 extension DocumentCheck {
     /// Applies the rules about persons to a person of the card, or to every element of a set of persons.
     func person(_ plan: PersonPlan, _ values: Values, _ problems: inout [Problem]) {
@@ -120,9 +122,8 @@ extension DocumentCheck {
                 (latin, letters) = (true, letters + 1)
             } else if isCyrillic(scalar) {
                 (cyrillic, letters) = (true, letters + 1)
-            } else if scalar.value >= 0x370, scalar.properties.isAlphabetic {
-                // One Chinese or Korean character is a whole name.
-                letters += scalar.value >= 0x3400 ? 2 : 1
+            } else if Letters.isLetter(scalar) {
+                letters += Letters.isSyllable(scalar) ? 2 : 1
             }
         }
         return letters < 2 || (latin && cyrillic)

@@ -1,5 +1,6 @@
 import Accounts
 import Alphabets
+import CentreState
 package import Contract
 package import Law
 package import NodeBase
@@ -103,7 +104,8 @@ package struct SoughtFacts {
             field, text throws(NodeError) in try Self.text(text, of: field) ?? ""
         }
         let given = typed.filter { !$0.isEmpty }
-        let canBeEntity = given.count == 1 && party.birthDay == nil && year == nil
+        let isAlone = given.count == 1 && party.birthDay == nil && year == nil
+        let canBeEntity = isAlone && (!typed[0].isEmpty || Self.isWholeName(given[0]))
         if canBeEntity { party.entityNames = given }
         var parts: [String] = []
         for (field, text) in zip(fields, typed) {
@@ -111,9 +113,16 @@ package struct SoughtFacts {
             if let split { try setBirth(split.birth, today: today) }
             parts.append(try Self.part(split?.name ?? text, of: field, canBeEntity: canBeEntity))
         }
-        let hasNumber = party.iin != nil || !party.documentNumbers.isEmpty
-        if given.count == 1, !hasNumber, let whole = parts.dropFirst().first(where: Self.isWholeName) {
-            parts = [whole, "", ""]
+        // Only the surname is divided into the parts of a whole name.
+        if let first = parts.firstIndex(where: { !$0.isEmpty && !Names.isMissing($0) }), first > 0 {
+            let words = Names.words(parts[first])
+            if Self.isWholeName(parts[first]) {
+                (parts[0], parts[first]) = (parts[first], "")
+            } else if words.count == 1, Self.initialCount(in: parts[first]) == 1 {
+                // The initial is that of the first name in `Ким О.`, and of the patronymic in `Олег И.` A wrong guess
+                // would hide the person.
+                parts[first] = words[0]
+            }
         }
         party.name = PartyIdentity.Name(surname: parts[0], name: parts[1], patronymic: parts[2])
         if !canBeEntity { try requireComparableLength() }
@@ -130,8 +139,12 @@ package struct SoughtFacts {
     /// True if a text has a surname and more: `Олег Ким`, `Ким О. И.`, but not `Олег Иванович`.
     private static func isWholeName(_ text: String) -> Bool {
         let words = Names.words(text)
-        guard words.count > 1 else { return words.count == 1 && text.contains(".") }
+        guard words.count > 1 else { return words.count == 1 && initialCount(in: text) > 1 }
         return text.contains(" ") && (words.count > 2 || !Names.isPatronymic(text))
+    }
+
+    private static func initialCount(in text: String) -> Int {
+        text.split { $0 == " " || $0 == "." }.count { $0.count == 1 && !Names.hasWord(String($0)) }
     }
 
     /// Returns one part of a name with blanks between its words. Throws if a search would ignore it.
