@@ -97,10 +97,12 @@ import Testing
         let card = removed.reduce(example) { $0.setting("person." + $1, nil) }
             .setting("person.no_iin_reason", .text("FOREIGN")).setting("person.surname", .text(surname))
             .setting("person.name", .text(name))
-        #expect(desk.codes(card).contains("V115") && !desk.codes(card).contains("V107"))
-        #expect(!desk.codes(card.setting("person.surname_orig", .text("BERIDZE"))).contains("V115"))
-        #expect(!desk.codes(card.setting("person.iin", .text("850707100017"))).contains("V115"))
-        #expect(!desk.codes(example).contains("V115"))
+        let finding = "V115 person.surname"
+        let codes = desk.codes(card)
+        #expect(codes.contains(finding) && !codes.contains { $0.hasPrefix("V107") }, "\(codes)")
+        #expect(!desk.codes(card.setting("person.surname_orig", .text("BERIDZE"))).contains(finding))
+        #expect(!desk.codes(card.setting("person.iin", .text("850707100017"))).contains(finding))
+        #expect(!desk.codes(example).contains(finding))
     }
 
     /// V114: the decision about one person of a list would change no account entry.
