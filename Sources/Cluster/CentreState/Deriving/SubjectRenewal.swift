@@ -5,7 +5,8 @@ import Vault
 
 /// Finds and groups the subjects of a record after a release has changed the name keys or the rules about persons.
 ///
-/// A card whose statement has another hash gets another subject. The rulings of officials and the restrictions about
+/// The first card of a subject keeps it if its wide keys are unchanged. Any other card whose statement has another hash
+/// gets another subject. The rulings of officials and the restrictions about
 /// the former subject hold for the new one, and the former number leads to it. Destroyed persons keep their subjects.
 struct SubjectRenewal: ApplyComponent {
     let apply: CentreApply
@@ -23,9 +24,18 @@ struct SubjectRenewal: ApplyComponent {
         let parted = MisattributedCards(apply: apply, set: .present)
         let decided = Set(try parted.rows(of: anchor).map(\.slot))
         for (slot, stated) in statements where !decided.contains(slot) {
-            guard let held = former[slot], try mustKeep(held, stating: stated) else { continue }
+            guard let held = former[slot] else { continue }
+            try narrow(held, to: stated)
+            guard try mustKeep(held, stating: stated) else { continue }
             let number = try connection.row("SELECT max(number) FROM confirmed") { $0.integer(0) } ?? 0
             try parted.insert(MisattributedCards.Row(slot: slot, subject: held, at: 0, number: number), of: anchor)
+        }
+        for (slot, stated) in statements {
+            guard let name = stated.documentName else { continue }
+            let held = try connection.row(
+                "SELECT subject FROM document_name WHERE record = ? AND slot = ?", anchor, Int64(slot)
+            ) { SubjectNumber(UInt64($0.integer(0))) }
+            if let held { try narrow(held, to: name) }
         }
         let cause = PersonLinker.Cause(anchor: anchor, at: LogAddress(packed: anchor), place: nil)
         let present = try apply.personLinker.link(record, previous: record, by: cause)
@@ -45,6 +55,16 @@ struct SubjectRenewal: ApplyComponent {
     /// Returns the subject of all cards that make this statement; nil if there is none yet.
     private func subject(of stated: StatedSubject) throws -> SubjectNumber? {
         try apply.values(of: stated.core).map { SubjectNumber($0) }.first { try rows.place(of: $0) != nil }
+    }
+
+    /// Gives a subject the core of a statement with the same wide keys, so that the person keeps its number.
+    private func narrow(_ held: SubjectNumber, to stated: StatedSubject) throws {
+        guard let wide = stated.wideCore(store.blind), try subject(of: stated) == nil else { return }
+        try connection.statement("UPDATE subject SET core = ?2 WHERE number = ?1 AND core = ?3")
+            .run(Int64(held.number), stated.core.bytes, wide.bytes)
+        guard connection.changes > 0 else { return }
+        apply.indexing.learn(stated.core, leadsTo: held.number)
+        try refresh(held, from: stated)
     }
 
     /// Stores the facts of a subject with their new keys. A subject that states nothing stays so.
@@ -80,13 +100,8 @@ struct SubjectRenewal: ApplyComponent {
     private func decidedTwin(of own: KnownSubject) throws -> SubjectNumber? {
         guard own.said.numberKeys.isEmpty else { return nil }
         return try Set(own.said.ties.flatMap(rows.subjects)).sorted().first { other in
-            try other < own.number
-                && connection.holds(
-                    """
-                    SELECT 1 FROM said AS own CROSS JOIN said AS other
-                    WHERE own.subject = ?1 AND other.subject = ?2 AND own.facts = other.facts AND EXISTS(
-                        SELECT 1 FROM answer WHERE (first = ?2 OR second = ?2) AND same = \(PersonDecisions.same))
-                    """, Int64(own.number.number), Int64(other.number))
+            guard other < own.number, let twin = try rows.known(other) else { return false }
+            return !twin.same.isEmpty && twin.said.isEqualWhereKnown(to: own.said)
         }
     }
 

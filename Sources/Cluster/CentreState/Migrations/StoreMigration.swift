@@ -43,6 +43,8 @@ struct StoreMigration: ApplyComponent {
             Step(level: 8) { try FactTable.dropIndexesOfDates(in: connection) },
             Step(level: 8, run: apply.inheritedCards.begin),
             Step(level: 8, run: apply.forgetEndedChanges),
+            // Subjects get narrow keys of names, digits of papers and keys of birth dates.
+            Step(level: 8, changesNameKeys: true) {},
         ]
     }
 

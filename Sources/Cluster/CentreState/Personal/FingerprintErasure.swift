@@ -128,7 +128,8 @@ struct FingerprintErasure: ApplyComponent {
                     isFound: row.isNull(1))
             }
         }
-        apply.indexing.deleted += stored?.keys.map { NodeIndex.Term(token: $0, value: subject.number) } ?? []
+        let tokens = stored.map { $0.keys + [$0.wideCore(store.blind)].compactMap(\.self) } ?? []
+        apply.indexing.deleted += tokens.map { NodeIndex.Term(token: $0, value: subject.number) }
         try connection.statement("UPDATE subject SET core = zeroblob(16) WHERE number = ?").run(number)
         try connection.statement("DELETE FROM said WHERE subject = ?").run(number)
         try connection.statement("DELETE FROM answer WHERE first = ?1 OR second = ?1").run(number)

@@ -33,13 +33,24 @@ final class StatedSubject: Sendable {
         let owner = facts.areEnough ? [] : Array("\(record)|\(party.slot)".utf8)
         let core = facts.core(of: owner)
         let documentName = PersonFacts(asInDocument: party).map { facts in
-            StatedSubject(
-                core: blind.token("document name", bytes: facts.core(of: core)),
-                said: StatedIdentity(facts, hash: blind.short), blind)
+            let said = StatedIdentity(facts, hash: blind.short)
+            let wide = blind.token("document name", bytes: facts.core(of: core))
+            return StatedSubject(core: Self.mixing(wide, with: said, blind), said: said, blind)
         }
+        let said = StatedIdentity(facts, hash: blind.short)
         self.init(
-            core: blind.token("subject", bytes: core), said: StatedIdentity(facts, hash: blind.short), blind,
+            core: Self.mixing(blind.token("subject", bytes: core), with: said, blind), said: said, blind,
             isOfOneCard: !facts.areEnough, documentName: documentName)
+    }
+
+    /// Returns the hash of the wide keys alone, which is the core of a subject in a store below format 8. The index of
+    /// a migrated store keeps it, so a destruction must delete it, too. Nil for an organisation.
+    func wideCore(_ blind: BlindIndexKey) -> Token? { said.map { Self.mixing(core, with: $0, blind) } }
+
+    /// Adds the hash of the narrow keys to a token. A second call removes it, so `wideCore` needs only stored rows.
+    private static func mixing(_ token: Token, with said: StatedIdentity, _ blind: BlindIndexKey) -> Token {
+        let narrow = blind.token("narrow keys", bytes: said.narrowKeys)
+        return Token(high: token.high ^ narrow.high, low: token.low ^ narrow.low)
     }
 
     /// - Parameter isFound: false for destroyed data, to which no search leads.

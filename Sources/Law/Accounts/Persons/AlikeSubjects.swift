@@ -26,7 +26,9 @@ struct AlikeSubjects {
             return
         }
         var (numbers, papers): ([UInt64: Int], [UInt64: Int]) = ([:], [:])
+        var digits: [UInt64: Int] = [:]
         for member in members {
+            for paper in member.said.paperDigits { digits[paper, default: 0] += 1 }
             if let number = member.said.number { numbers[number, default: 0] += 1 }
             for paper in member.said.papers { papers[paper, default: 0] += 1 }
         }
@@ -42,6 +44,7 @@ struct AlikeSubjects {
             let isOwn = said.number.map { numbers[$0] == 1 } ?? false
             if isOwn { said.number = nil }
             said.papers.removeAll { papers[$0] == 1 }
+            said.paperDigits.removeAll { digits[$0] == 1 }
             let event = said.death == nil ? member.lastEvent?.month : nil
             let likeness = Likeness(
                 said: said, hasOwnNumber: isOwn, hasOwnPaper: said.papers.count < member.said.papers.count,

@@ -51,11 +51,11 @@ extension PersonComparison {
     }
 
     /// True if the facts leave no doubt that a question is about the person: a number or paper without another first
-    /// name, or surname, first name and birth date without another IIN or father.
+    /// name, or surname, first name and birth date without another IIN or another spelling of the father's name.
     package var isCertain: Bool {
         if different.contains(.number) || different.contains(.name) { return false }
         return same.contains(.number) || same.contains(.paper)
-            || [.surname, .name, .birth].allSatisfy(same.contains) && !different.contains(.patronymic)
+            || [.surname, .name, .birth].allSatisfy(same.contains) && !(different + similar).contains(.patronymic)
     }
 }
 
@@ -82,7 +82,8 @@ extension PersonFacts {
         self.init(other)
         isByOwnWords = own.isByOwnWords
         if surnames.allSatisfy(own.surnames.contains), names.allSatisfy(own.names.contains),
-            fathers.allSatisfy(own.fathers.contains)
+            fathers.allSatisfy(own.fathers.contains), exact.surnames.allSatisfy(own.exact.surnames.contains),
+            exact.names.allSatisfy(own.exact.names.contains), exact.fathers.allSatisfy(own.exact.fathers.contains)
         {
             return nil
         }

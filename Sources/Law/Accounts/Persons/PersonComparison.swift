@@ -18,7 +18,8 @@ package enum PersonFact: String, Hashable, Sendable, CaseIterable {
 /// The facts that two persons have in common, and those in which they differ. Facts that only one states are missing.
 package struct PersonComparison: Hashable, Sendable {
     package var same: [PersonFact] = []
-    /// Names with one wrong letter or in exchanged places, and birth dates with a small mistake.
+    /// Names in another spelling, with one wrong letter or in exchanged places, birth dates with a small mistake, and
+    /// papers that share only their digits.
     package var similar: [PersonFact] = []
     package var different: [PersonFact] = []
 
@@ -39,7 +40,7 @@ package enum PersonQuestion: String, Hashable, Sendable, CaseIterable {
     case paperWithTwoNumbers = "paper_with_two_numbers"
     /// The same full name and birth date with two IINs: a mistyped digit, or two numbers were issued.
     case twoNumbers = "two_numbers"
-    /// A card fits several persons.
+    /// A card fits several persons, or has only a similar name of a person with its birth date.
     case severalFit = "several_fit"
     /// An event after the death: a false death record, or a dead man's papers.
     case aliveAfterDeath = "alive_after_death"
@@ -62,13 +63,13 @@ extension PersonGroup {
             if !names.isEmpty && !other.names.isEmpty && !hasNearName(to: other) { return .paperOfTwo }
             return hasOtherNumber(than: other) ? .paperWithTwoNumbers : .severalFit
         }
-        guard hasSameFullName(as: other), !hasOtherFather(than: other),
+        guard hasSimilarFullName(to: other), !hasOtherFather(than: other) || hasNearFather(to: other),
             sharesFather(with: other) || !hasOtherNumber(than: other)
         else { return nil }
         if outlives(other) { return .aliveAfterDeath }
         if differs(from: other) || isByOwnWords != other.isByOwnWords { return nil }
         if hasOtherNumber(than: other) { return .twoNumbers }
-        return numbers.isEmpty && other.numbers.isEmpty ? nil : .severalFit
+        return numbers.isEmpty && other.numbers.isEmpty && hasExactName(of: other) ? nil : .severalFit
     }
 
     /// True if a card can have been about the same person before and after a correction. Voters store what follows from
@@ -101,16 +102,21 @@ extension PersonGroup {
             }
         }
         note(.number, same: sharesNumber(with: other), different: hasOtherNumber(than: other))
-        note(.paper, same: sharesPaper(with: other), different: hasOtherPaper(than: other))
+        note(
+            .paper, same: sharesPaper(with: other), similar: sharesDigits(with: other),
+            different: hasOtherPaper(than: other))
         let hasSurnames = !surnames.isEmpty && !other.surnames.isEmpty
         let hasNames = !names.isEmpty && !other.names.isEmpty
         note(
-            .surname, same: sharesSurname(with: other),
+            .surname, same: sharesSurname(with: other) && !exact.differs(from: other.exact, in: \.surnames),
             similar: hasNearSurname(to: other) || hasSurnames && hasSameName(as: other) && !sharesName(with: other),
             different: hasSurnames)
-        note(.name, same: sharesName(with: other), similar: hasNearName(to: other), different: hasNames)
         note(
-            .patronymic, same: sharesFather(with: other), similar: hasNearFather(to: other),
+            .name, same: sharesName(with: other) && !exact.differs(from: other.exact, in: \.names),
+            similar: hasNearName(to: other), different: hasNames)
+        note(
+            .patronymic, same: sharesFather(with: other) && !exact.differs(from: other.exact, in: \.fathers),
+            similar: hasNearFather(to: other),
             different: hasOtherFather(than: other))
         note(.birth, same: sharesBirth(with: other), different: hasOtherBirth(than: other))
         note(.sex, same: sharesSex(with: other), different: hasOtherSex(than: other))

@@ -4,7 +4,10 @@ package import Law
 /// while blocks are open.
 package struct PersonFacts: Hashable, Sendable {
     package var number: String?
+    /// Narrow keys of the papers, and their written forms where these differ. A filler has none.
     package var papers: [String]
+    /// All papers as they are written (`PaperNumber.written`).
+    package var writtenPapers: [String]
     /// Wide keys of the papers (`PaperNumber.digits`), also of fillers.
     package var paperDigits: [String]
     /// Keys (`Names.spell`) of the present and previous surnames, and of the halves of joint ones.
@@ -14,6 +17,7 @@ package struct PersonFacts: Hashable, Sendable {
     package var nameParts: [String]
     /// Keys (`Names.father`) of the fathers' names.
     package var fathers: [String]
+    var exact = ExactNames<String>()
     package var births: [Day]
     package var sex: String?
     package var citizenship: String?
@@ -29,10 +33,15 @@ package struct PersonFacts: Hashable, Sendable {
     package init?(_ party: PartyIdentity) {
         guard !party.isEntity else { return nil }
         number = party.ownNumber
-        papers = Array(party.papers.prefix(Self.maxValues))
-        paperDigits = Array(party.paperDigits.prefix(Self.maxValues))
+        writtenPapers = Self.first(party.documentNumbers.compactMap(PaperNumber.written))
+        let numbers = party.documentNumbers.compactMap { text in PaperNumber(text).map { (text: text, number: $0) } }
+        let identifying = numbers.filter { !$0.number.isFiller }
+        let written = Self.first(identifying.compactMap { PaperNumber.written($0.text) })
+        papers = Self.values([Self.first(identifying.map(\.number.key)) + written])
+        paperDigits = Self.first(numbers.map(\.number.digits))
         var (surnames, names, fathers): ([[String]], [[String]], [[String]]) = ([], [], [])
         var nameParts: [[String]] = []
+        var exact: [ExactNames<String>] = []
         for name in (party.name.map { [$0] } ?? []) + party.previousNames {
             let (first, patronymic) = Self.parts(of: name)
             surnames.append(Self.surnames(name.surname, besides: [first, patronymic]))
@@ -40,7 +49,14 @@ package struct PersonFacts: Hashable, Sendable {
             names.append(own)
             nameParts.append(own.isEmpty ? [] : Self.parts(of: first))
             fathers.append(Self.key(patronymic, Names.father))
+            exact.append(
+                ExactNames(
+                    surnames: Self.exactSurnames(name.surname, besides: [first, patronymic]),
+                    names: Self.key(first, Names.exact), fathers: Self.key(patronymic, Names.exactFather)))
         }
+        self.exact = ExactNames(
+            surnames: Self.values(exact.map(\.surnames)), names: Self.values(exact.map(\.names)),
+            fathers: Self.values(exact.map(\.fathers)))
         self.surnames = Self.values(surnames)
         self.names = Self.values(names)
         self.nameParts = Self.values(nameParts)
@@ -92,6 +108,22 @@ package struct PersonFacts: Hashable, Sendable {
         return [whole] + halves.filter { !known.contains($0) }
     }
 
+    /// Returns the narrow keys of a surname: as it is, and without the other names if its field repeats them. A half of
+    /// a joint surname is another name.
+    private static func exactSurnames(_ text: String, besides others: [String]) -> [String] {
+        var texts = [text]
+        if text.utf8.contains(UInt8(ascii: " ")) {
+            let known = others.flatMap { $0.split(separator: " ") }.map { Names.spell(String($0)) }
+            texts.append(
+                text.split(separator: " ").filter { !known.contains(Names.spell(String($0))) }.joined(separator: " "))
+        }
+        return texts.map(Names.exact).filter { !$0.isEmpty }
+    }
+
+    private static func first(_ values: [String]) -> [String] {
+        values.count < 2 ? values : Array(Set(values).sorted().prefix(maxValues))
+    }
+
     /// Returns the keys of the words of a text; nothing for a single word.
     private static func parts(of text: String) -> [String] {
         guard text.utf8.contains(where: { $0 == UInt8(ascii: "-") || $0 == UInt8(ascii: " ") }) else { return [] }
@@ -133,7 +165,8 @@ extension PersonFacts {
         return births.contains { !$0.isFirstOfYear } || !births.isEmpty && !fathers.isEmpty
     }
 
-    /// Returns the bytes that identify the subject of a card. The store keeps only their keyed hash (`core`).
+    /// Returns the wide keys as bytes. With `StatedIdentity.narrowKeys`, they identify the subject of a card. The store
+    /// keeps only a keyed hash of both (`core`).
     ///
     /// - Parameter owner: empty for a subject that all cards with these facts share. Otherwise it names what the
     ///   subject belongs to: the card if the facts are not enough (`areEnough`), or the act of an official that gave
@@ -141,7 +174,7 @@ extension PersonFacts {
     package func core(of owner: [UInt8] = []) -> [UInt8] {
         var core: [UInt8] = []
         core.reserveCapacity(192 + owner.count)
-        for list in [papers, surnames, names, nameParts, fathers, births.map(\.text)] {
+        for list in [writtenPapers, surnames, names, nameParts, fathers, births.map(\.text)] {
             for (place, text) in list.enumerated() {
                 if place > 0 { core.append(UInt8(ascii: "|")) }
                 core.append(contentsOf: text.utf8)

@@ -130,6 +130,7 @@ package struct PersonFinder<Source: SubjectSource> {
         var subject = subject
         if let own = subject.said.number, try isCrowd(.number(own)) { subject.said.number = nil }
         subject.said.papers = try subject.said.papers.filter { try !isCrowd(.paper($0)) }
+        if subject.said.papers.isEmpty { subject.said.paperDigits = [] }
         return subject
     }
 

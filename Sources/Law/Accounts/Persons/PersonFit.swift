@@ -16,9 +16,7 @@ extension SoughtPerson {
     /// Returns how well a card fits. Different IINs are not considered: `PersonLookup` knows those of all cards.
     package func fit(_ other: StatedIdentity) -> PersonFit {
         guard !other.isOfAnother else { return .none }
-        if said.number != nil && said.number == other.number || said.papers.contains(where: other.papers.contains) {
-            return .close
-        }
+        if said.number != nil && said.number == other.number || sharesPaper(with: other) { return .close }
         let (surname, name) = (Self.agreement(said.surnames, other.surnames), nameAgreement(with: other))
         let (father, birth) = (fatherAgreement(with: other), birthAgreement(with: other.births))
         let isOtherSex = said.sex != nil && other.sex != nil && said.sex != other.sex
@@ -27,10 +25,30 @@ extension SoughtPerson {
         if birth == .same, !isOtherSex, isCrossed || name == .same && (surname == .same || father == .same) {
             return .close
         }
+        if sharesDigits(with: other) { return .loose }
         // A surname with a birthday is rare. The first name can be the one by which the neighbours call the person.
         let isBirthday = said.births.contains { !$0.isFirstOfYear && other.births.contains($0) }
         if surname == .same, isBirthday, father != .different, !isOtherSex { return .loose }
         return areEnough([surname, name, father, birth]) || areEnough(crossed + [father, birth]) ? .loose : .none
+    }
+
+    /// True if series and digits of a paper are equal, and its state does not differ.
+    func sharesPaper(with other: StatedIdentity) -> Bool {
+        said.papers.contains(where: other.papers.contains) && !hasOtherState(than: other)
+    }
+
+    /// True if the digits of a paper are equal. A filler or a paper of another state does not count if name and birth
+    /// date both differ.
+    func sharesDigits(with other: StatedIdentity) -> Bool {
+        guard said.paperDigits.contains(where: other.paperDigits.contains) else { return false }
+        guard said.papers.isEmpty || other.papers.isEmpty || hasOtherState(than: other) else { return true }
+        let names = [Self.agreement(said.surnames, other.surnames), nameAgreement(with: other)]
+        let isCrossed = Self.share(said.surnames, other.names) && Self.share(said.names, other.surnames)
+        return isCrossed || !names.contains(.different) || birthAgreement(with: other.births) != .different
+    }
+
+    private func hasOtherState(than other: StatedIdentity) -> Bool {
+        said.citizenship != nil && other.citizenship != nil && said.citizenship != other.citizenship
     }
 
     /// True if three facts are the same, or if two are and no other differs. Two equal facts alone would show a

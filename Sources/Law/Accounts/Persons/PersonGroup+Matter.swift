@@ -4,7 +4,7 @@ extension PersonGroup {
         case none
         /// Only an official can say that the decision is about this person.
         case doubtful
-        /// The name is the same, and nothing contradicts.
+        /// Nothing contradicts, and the name is the same: up to its alphabet, or by wide keys beside a number or paper.
         case clear
     }
 
@@ -22,7 +22,8 @@ extension PersonGroup {
         // An arrested man who gives his brother's name must not go free by the decision that clears the brother.
         let isUnproven = isByOwnWords && other.hasProof || other.isByOwnWords && hasProof
         let isNamed = sharesName(with: other) && sharesSurname(with: other) || isExchanged(other)
-        return isNamed && !isContradicted && !isUnproven ? .clear : .doubtful
+        let isIdentified = sharesNumber(with: other) || sharesPaper(with: other) || hasExactName(of: other)
+        return isNamed && isIdentified && !isContradicted && !isUnproven ? .clear : .doubtful
     }
 
     private var hasProof: Bool { !numbers.isEmpty || !papers.isEmpty }

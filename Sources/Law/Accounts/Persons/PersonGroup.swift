@@ -29,10 +29,12 @@ package struct PersonGroup: Sendable {
     package private(set) var subjects: [SubjectNumber] = []
     private(set) var numbers: [UInt64] = []
     private(set) var papers: [UInt64] = []
+    private(set) var paperDigits: [UInt64] = []
     private(set) var surnames: [StatedIdentity.Word] = []
     private(set) var names: [StatedIdentity.Word] = []
     private(set) var nameParts: [StatedIdentity.Word] = []
     private(set) var fathers: [StatedIdentity.Word] = []
+    private(set) var exact = ExactNames<UInt32>()
     private(set) var births: [StatedIdentity.Birth] = []
     private(set) var sexes: [UInt32] = []
     private(set) var citizenships: [UInt32] = []
@@ -55,6 +57,8 @@ package struct PersonGroup: Sendable {
             guard !said.isOfAnother else { continue }
             Self.add(said.number, to: &numbers)
             said.papers.forEach { Self.add($0, to: &papers) }
+            said.paperDigits.forEach { Self.add($0, to: &paperDigits) }
+            exact.add(said.exact)
             said.surnames.forEach { Self.add($0, to: &surnames) }
             said.names.forEach { Self.add($0, to: &names) }
             said.nameParts.forEach { Self.add($0, to: &nameParts) }
@@ -97,7 +101,7 @@ extension PersonGroup {
     }
 
     func sharesNumber(with other: PersonGroup) -> Bool { Self.share(numbers, other.numbers) }
-    func sharesPaper(with other: PersonGroup) -> Bool { Self.share(papers, other.papers) }
+    func sharesDigits(with other: PersonGroup) -> Bool { Self.share(paperDigits, other.paperDigits) }
     func sharesSurname(with other: PersonGroup) -> Bool { Self.share(surnames, other.surnames) }
     func sharesFather(with other: PersonGroup) -> Bool { Self.share(fathers, other.fathers) }
     func sharesBirth(with other: PersonGroup) -> Bool { Self.share(births, other.births) }
@@ -105,12 +109,25 @@ extension PersonGroup {
     func sharesCitizenship(with other: PersonGroup) -> Bool { Self.share(citizenships, other.citizenships) }
     func sharesBirthCountry(with other: PersonGroup) -> Bool { Self.share(birthCountries, other.birthCountries) }
     func hasOtherNumber(than other: PersonGroup) -> Bool { Self.differ(numbers, other.numbers) }
-    func hasOtherPaper(than other: PersonGroup) -> Bool { Self.differ(papers, other.papers) }
     func hasOtherFather(than other: PersonGroup) -> Bool { Self.differ(fathers, other.fathers) }
     func hasOtherSex(than other: PersonGroup) -> Bool { Self.differ(sexes, other.sexes) }
     func hasOtherCitizenship(than other: PersonGroup) -> Bool { Self.differ(citizenships, other.citizenships) }
     func hasOtherBirthCountry(than other: PersonGroup) -> Bool { Self.differ(birthCountries, other.birthCountries) }
     func hasOtherBirth(than other: PersonGroup) -> Bool { Self.differ(births, other.births) }
+
+    /// True if series and digits of a paper are equal. Two states can issue one number, so persons of different
+    /// citizenship must also share name and birth date.
+    func sharesPaper(with other: PersonGroup) -> Bool {
+        guard Self.share(papers, other.papers) else { return false }
+        return !hasOtherCitizenship(than: other)
+            || sharesBirth(with: other) && sharesSurname(with: other) && sharesName(with: other)
+                && exact.allowsOneName(with: other.exact)
+    }
+
+    /// Equal digits can be one paper with and without its series.
+    func hasOtherPaper(than other: PersonGroup) -> Bool {
+        Self.differ(papers, other.papers) && !sharesDigits(with: other)
+    }
 
     func hasNearSurname(to other: PersonGroup) -> Bool {
         sharesSurname(with: other) || Self.areNear(surnames, other.surnames)
@@ -175,10 +192,15 @@ extension PersonGroup {
             || outlives(other)
     }
 
-    /// True if surname, first name, father's name and birth date are the same. If the birthday is known, one of surname
-    /// and father's name can have a wrong letter, and surname and first name can be exchanged. The father's name can be
-    /// missing, but not if the papers differ.
-    func hasSameFullName(as other: PersonGroup) -> Bool {
+    /// True if the names are equal up to their alphabet, as far as both persons state a father's name.
+    func hasExactName(of other: PersonGroup) -> Bool {
+        exact.allowsOneName(with: other.exact) && !exact.differs(from: other.exact, in: \.fathers)
+    }
+
+    /// True if the birth date is the same, and surname, first name and father's name have the same wide keys. If the
+    /// birthday is known, one of surname and father's name can have a wrong letter, and surname and first name can be
+    /// exchanged. The father's name can be missing, but not if the papers differ.
+    func hasSimilarFullName(to other: PersonGroup) -> Bool {
         let common = births.filter(other.births.contains)
         guard !common.isEmpty else { return false }
         let isKnown = common.contains { !$0.isFirstOfYear }

@@ -109,6 +109,7 @@ package struct PersonLookup<Source: SearchSource> {
             for said in [own] + names {
                 if let known = statements.firstIndex(where: { $0.isAlike(said) }) {
                     statements[known].papers = Set(statements[known].papers + said.papers).sorted()
+                    statements[known].paperDigits = Set(statements[known].paperDigits + said.paperDigits).sorted()
                 } else if statements.count < Self.maxStatements {
                     statements.append(said)
                 } else {
@@ -408,5 +409,6 @@ extension StatedIdentity {
     fileprivate func isAlike(_ other: StatedIdentity) -> Bool {
         number == other.number && sex == other.sex && births == other.births && surnames == other.surnames
             && names == other.names && nameParts == other.nameParts && fathers == other.fathers
+            && citizenship == other.citizenship
     }
 }

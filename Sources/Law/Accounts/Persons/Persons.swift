@@ -3,8 +3,8 @@
 /// 1. An official has decided.
 /// 2. One number: the IIN and the first name are the same, and surname, father's name or birth date agrees.
 /// 3. One paper: the same with the number of an identity document.
-/// 4. One full name with birth date, and nothing that both state differs. Also one number or paper with nearly the same
-///    first name.
+/// 4. One birth date and full name, up to the alphabet, and nothing that both state differs. Also one number or paper
+///    with nearly the same first name.
 /// 5. A card that states a number or paper and no first name belongs to the only person who has it, too.
 ///
 /// A rule joins two only if everybody whom either of them fits can be one person. So a card that fits two different
@@ -77,13 +77,15 @@ package enum Persons {
             return one.hasNearName(to: other) && one.sharesOneMore(with: other)
         }
         // An arrested man who gives his brother's name must not make the brother an accused.
-        return one.isByOwnWords == other.isByOwnWords && one.hasSameFullName(as: other) && !one.differs(from: other)
+        return one.isByOwnWords == other.isByOwnWords && one.hasSimilarFullName(to: other)
+            && one.hasExactName(of: other) && !one.differs(from: other)
     }
 
     /// Joins those whom a rule fits, unless one of them also fits somebody who cannot be the same person.
     private static func joined(_ drafts: [Draft], by rule: (PersonGroup, PersonGroup) -> Bool) -> [Draft] {
         let all = drafts.indices
-        let pairs = fitting(drafts.map(\.group), rule)
+        let groups = drafts.map(\.group)
+        let pairs = withoutBridges(fitting(groups, rule), groups)
         guard !pairs.isEmpty else { return drafts }
         /// For each draft, itself and everybody whom it fits.
         var fits = all.map { Positions([$0], of: drafts.count) }
@@ -131,6 +133,27 @@ package enum Persons {
             let (first, second) = (persons[one], persons[other])
             return !first.isParted(from: second) && !belongs(first, rather: parted, than: second, rule)
                 && !belongs(second, rather: parted, than: first, rule)
+        }
+    }
+
+    /// Removes the pairs by name of a card that fits two different names, because it lacks the part in which they
+    /// differ. A card without a father's name would otherwise join the sons of two fathers.
+    private static func withoutBridges(
+        _ pairs: [(one: Int, other: Int)], _ persons: [PersonGroup]
+    ) -> [(one: Int, other: Int)] {
+        guard pairs.count > 1 else { return pairs }
+        func isByName(_ one: Int, _ other: Int) -> Bool {
+            !persons[one].sharesNumber(with: persons[other]) && !persons[one].sharesPaper(with: persons[other])
+        }
+        var names: [Int: Set<ExactNames<UInt32>>] = [:]
+        for (one, other) in pairs {
+            for (card, fitted) in [(one, other), (other, one)] where persons[card].exact.fathers.isEmpty {
+                names[card, default: []].insert(persons[fitted].exact)
+            }
+        }
+        let bridges = Set(names.filter { persons[$0.key].exact.cannotChoose(among: $0.value) }.keys)
+        return pairs.filter {
+            !((bridges.contains($0.one) || bridges.contains($0.other)) && isByName($0.one, $0.other))
         }
     }
 

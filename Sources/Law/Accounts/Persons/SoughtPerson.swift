@@ -22,8 +22,6 @@ package struct SoughtPerson: Sendable {
     /// True for a question without a birth date or with only two facts. It cannot spare a fact for a mistake.
     private(set) var isVague = false
     private var parts: [Part] = []
-    /// Word keys of the name with the other reading of J. One letter differs, so the name fits, but sounds different.
-    private var keysOfOtherReading: [PersonTie] = []
 
     var hasInitial: Bool { nameInitial != nil || fatherInitial != nil }
 
@@ -57,15 +55,6 @@ package struct SoughtPerson: Sendable {
             }
         }
         isVague = party.birthDay == nil || parts.count < 2
-        var other = facts
-        other.surnames += facts.surnames.compactMap(Self.otherReading)
-        other.names += facts.names.compactMap(Self.otherReading)
-        if party.birthDay == nil, other != facts { keysOfOtherReading = StatedIdentity(other, hash: hash).wordKeys }
-    }
-
-    /// Returns the key of Юлия for that of Julia, and the reverse. Stored keys always read a Latin J as Ж.
-    private static func otherReading(of key: String) -> String? {
-        ["JU": "IU", "JA": "IA", "JE": "E", "IU": "JU", "IA": "JA"][String(key.prefix(2))].map { $0 + key.dropFirst(2) }
     }
 
     init(card said: StatedIdentity, hash: ([UInt8]) -> UInt64) {
@@ -77,7 +66,7 @@ package struct SoughtPerson: Sendable {
     /// The keys under which the index has the subjects that fit (`PersonFit`).
     var keys: [SearchKeySet] {
         keysOfDifferentSounds + said.keysOfRepeatedSounds(nearBirths: nearBirths, hasYear: hasYear)
-            + [SearchKeySet(keysOfOtherReading, isListed: false)]
+            + [SearchKeySet(said.paperDigitKeys)]
     }
 
     /// A pair of usual words has thousands of bearers. So with a birth date, a subject is only read if it also has that
@@ -125,7 +114,7 @@ package struct SoughtPerson: Sendable {
         let initials = initials(said.names, said.fathers)
         var points = initials.count { $0 == .near } - initials.count { $0 == .different }
         points += wordPoints(for: said).reduce(0, +)
-        if self.said.papers.contains(where: said.papers.contains) { points += Self.ofPaper }
+        points += sharesPaper(with: said) ? Self.ofPaper : sharesDigits(with: said) ? Self.ofPaper - 2 : 0
         guard !said.births.isEmpty else { return points }
         if hasYear { return points + (birthAgreement(with: said.births) == .near ? Self.agreeing : -3) }
         guard let birth = self.said.births.first else { return points }

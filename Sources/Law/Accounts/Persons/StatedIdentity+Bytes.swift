@@ -1,5 +1,5 @@
-/// Bytes of a `StatedIdentity`: some 120 for a usual card. The first byte is the version, the second says which facts
-/// follow.
+/// Bytes of a `StatedIdentity`: some 145 for a usual card. The first byte is the version, the second says which facts
+/// follow. Version 1 has no digits of papers and no narrow keys of names.
 extension StatedIdentity {
     package enum Damage: Error, Hashable, Sendable {
         /// The bytes are of a later release.
@@ -7,7 +7,7 @@ extension StatedIdentity {
         case malformed
     }
 
-    private static let version: UInt8 = 1
+    private static let versions: ClosedRange<UInt8> = 1...2
     /// The largest number of elements in one list. A name has at most 31 hashes in `Word.nearly`.
     private static let maxElements = 31
 
@@ -24,8 +24,8 @@ extension StatedIdentity {
 
     /// - Parameter hash: the function with which the facts were made.
     package func bytes(hash: ([UInt8]) -> UInt64) -> [UInt8] {
-        var bytes = [Self.version, 0]
-        bytes.reserveCapacity(160)
+        var bytes = [Self.versions.upperBound, 0]
+        bytes.reserveCapacity(192)
         func add(_ value: some FixedWidthInteger) {
             withUnsafeBytes(of: value.littleEndian) { bytes.append(contentsOf: $0) }
         }
@@ -59,14 +59,30 @@ extension StatedIdentity {
             add(birth.year)
             bytes.append(birth.isFirstOfYear ? 1 : 0)
         }
+        add(paperDigits) { add($0) }
+        for keys in [exact.surnames, exact.names, exact.fathers] { add(keys) { add($0) } }
         if let death { add(death ^ Self.mask(of: bytes, hash: hash)) }
+        return bytes
+    }
+
+    /// The keys that tell apart cards with the same `PersonFacts.core`, as bytes.
+    package var narrowKeys: [UInt8] {
+        var bytes: [UInt8] = []
+        bytes.reserveCapacity(64)
+        func add(_ keys: [some FixedWidthInteger]) {
+            bytes.append(UInt8(keys.count))
+            for key in keys { withUnsafeBytes(of: key.littleEndian) { bytes.append(contentsOf: $0) } }
+        }
+        add(papers)
+        add(paperDigits)
+        for keys in [exact.surnames, exact.names, exact.fathers] { add(keys) }
         return bytes
     }
 
     package init(bytes: [UInt8], hash: ([UInt8]) -> UInt64) throws(Damage) {
         var reader = Reader(left: bytes[...])
         let version: UInt8 = try reader.integer()
-        guard version == Self.version else { throw .otherVersion(version) }
+        guard Self.versions.contains(version) else { throw .otherVersion(version) }
         let flags: UInt8 = try reader.integer()
         guard flags <= Flag.all else { throw .malformed }
         number = flags & Flag.number == 0 ? nil : try reader.integer()
@@ -75,7 +91,7 @@ extension StatedIdentity {
         birthCountry = flags & Flag.birthCountry == 0 ? nil : try reader.integer()
         isByOwnWords = flags & Flag.ownWords != 0
         isOfAnother = flags & Flag.another != 0
-        papers = try reader.ascending { reader throws(Damage) in try reader.integer() }
+        papers = try reader.integers()
         surnames = try reader.ascending(Self.word)
         names = try reader.ascending(Self.word)
         nameParts = try reader.ascending(Self.word)
@@ -85,6 +101,11 @@ extension StatedIdentity {
             let mark: UInt8 = try reader.integer()
             guard mark < 2 else { throw .malformed }
             return Birth(day: day, year: year, isFirstOfYear: mark == 1)
+        }
+        if version > 1 {
+            paperDigits = try reader.integers()
+            exact = ExactNames(
+                surnames: try reader.integers(), names: try reader.integers(), fathers: try reader.integers())
         }
         if flags & Flag.death != 0 {
             let masked: UInt16 = try reader.integer()
@@ -96,7 +117,7 @@ extension StatedIdentity {
     private static func word(_ reader: inout Reader) throws(Damage) -> Word {
         Word(
             key: try reader.integer(), sound: try reader.integer(), initial: try reader.integer(),
-            nearly: try reader.ascending { reader throws(Damage) in try reader.integer() })
+            nearly: try reader.integers())
     }
 
     private struct Reader {
@@ -107,6 +128,10 @@ extension StatedIdentity {
             guard left.count >= width else { throw .malformed }
             defer { left = left.dropFirst(width) }
             return left.prefix(width).reversed().reduce(0) { $0 << 8 | Value($1) }
+        }
+
+        mutating func integers<Value: FixedWidthInteger>() throws(Damage) -> [Value] {
+            try ascending { reader throws(Damage) in try reader.integer() }
         }
 
         /// Reads a list in ascending order.

@@ -39,6 +39,7 @@ package struct StatedIdentity: Hashable, Sendable {
     /// Words of first names that have several.
     var nameParts: [Word]
     var fathers: [Word]
+    var exact = ExactNames<UInt32>()
     var births: [Birth]
     var sex: UInt32?
     var citizenship: UInt32?
@@ -54,6 +55,7 @@ package struct StatedIdentity: Hashable, Sendable {
         func code(_ domain: Domain, _ text: String?) -> UInt32? {
             text.map { UInt32(truncatingIfNeeded: domain.hash($0.utf8, hash)) }
         }
+        func hashes(_ keys: [String]) -> [UInt32] { keys.compactMap { code(.exact, $0) }.sorted() }
         number = facts.number.map { Domain.number.hash($0.utf8, hash) }
         papers = facts.papers.map { Domain.paper.hash($0.utf8, hash) }.sorted()
         paperDigits = facts.paperDigits.map { Domain.digits.hash($0.utf8, hash) }.sorted()
@@ -61,6 +63,9 @@ package struct StatedIdentity: Hashable, Sendable {
         names = facts.names.map { Word($0, hash: hash) }.sorted()
         nameParts = facts.nameParts.map { Word($0, hash: hash) }.sorted()
         fathers = facts.fathers.map { Word($0, hash: hash) }.sorted()
+        exact = ExactNames(
+            surnames: hashes(facts.exact.surnames), names: hashes(facts.exact.names),
+            fathers: hashes(facts.exact.fathers))
         births = facts.births.map { Birth($0, hash: hash) }.sorted()
         sex = code(.sex, facts.sex)
         citizenship = code(.country, facts.citizenship)
@@ -85,6 +90,13 @@ package struct StatedIdentity: Hashable, Sendable {
 }
 
 extension StatedIdentity {
+    /// True if a statement has no other facts than this one, as far as both have narrow keys.
+    package func isEqualWhereKnown(to other: StatedIdentity) -> Bool {
+        var own = self
+        if exact.isEmpty || other.exact.isEmpty { (own.exact, own.paperDigits) = (other.exact, other.paperDigits) }
+        return own == other
+    }
+
     /// Returns the bits that hide the month of death in a row.
     ///
     /// - Parameter bytes: everything else in the row, so that persons who died in one month have different bits.

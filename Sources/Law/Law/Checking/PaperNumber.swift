@@ -1,3 +1,5 @@
+import Alphabets
+
 /// The number of an identity document, however a clerk has written it. It has a wide key that finds (`digits`), and a
 /// narrow key that identifies (`key`, together with the state).
 package struct PaperNumber: Hashable, Sendable {
@@ -36,45 +38,46 @@ package struct PaperNumber: Hashable, Sendable {
 
     // MARK: Reading
 
-    /// Returns the parts of series and number. Leaves out labels, dates, and everything about the issue.
+    /// Returns the parts of series and number. Leaves out labels, dates, and remarks after the number.
     private static func parts(of text: String) -> [String] {
         var parts: [String] = []
-        var numberEnd = 0
-        var hasDigits: Bool { parts.joined().utf8.count(where: isDigit) >= 3 }
-        for run in runs(of: text) {
-            let part = SearchTerm.compact(run)
-            if part.isEmpty { continue }
-            let word = run.lowercased()
-            if hasDigits, issueWords.contains(word) { break }
-            if seriesWords.contains(word) {
-                // The series can follow the number: 118822 серия 45 09.
-                if parts.joined().utf8.count(where: isDigit) >= 5 { numberEnd = parts.count }
-            } else if isDigit(part.utf8.first ?? 0) || run.unicodeScalars.count <= maxSeries && !labels.contains(word) {
-                parts.append(part)
+        var (digitCount, numberEnd) = (0, 0)
+        for clause in text.unicodeScalars.split(whereSeparator: ",;(".unicodeScalars.contains) {
+            let runs = runs(of: clause, hasNumber: digitCount > 0)
+            if digitCount >= leastNumber, !(runs.first.map { seriesWords.contains($0.lowercased()) } ?? false) { break }
+            for run in runs {
+                let (part, word) = (SearchTerm.compact(run.uppercased()), run.lowercased())
+                if digitCount >= 3, issueWords.contains(word) { break }
+                if seriesWords.contains(word) {
+                    // The series can follow the number: 118822 серия 45 09.
+                    if digitCount >= leastNumber { numberEnd = parts.count }
+                } else if run.utf8.allSatisfy(isDigit) {
+                    parts.append(part)
+                    digitCount += part.utf8.count
+                } else if run.unicodeScalars.count <= maxSeries, !labels.contains(word) {
+                    parts.append(part)
+                }
             }
         }
         return Array(parts[numberEnd...] + parts[..<numberEnd])
     }
 
-    /// Divides a text into runs of letters and runs of digits. A date after the number is no run.
-    private static func runs(of text: String) -> [String] {
-        var runs: [String] = []
-        var hasNumber = false
-        for word in text.unicodeScalars.split(whereSeparator: {
-            Blanks.isBlank($0) || ",;()".unicodeScalars.contains($0)
-        }) {
+    /// Divides a text into runs of letters and runs of digits, up to a date after the number.
+    private static func runs(of text: Substring.UnicodeScalarView, hasNumber: Bool) -> [String] {
+        var (runs, hasNumber) = ([String](), hasNumber)
+        for word in text.split(whereSeparator: Blanks.isBlank) {
             if hasNumber, isDate(word) { break }
-            var last: Bool?
+            var wasDigit: Bool?
             for scalar in word {
-                let digit = scalar.properties.numericType == .decimal ? scalar.properties.numericValue : nil
-                guard digit != nil || scalar.properties.isAlphabetic && scalar != "º" else {
-                    last = nil
+                let digit = zeros.first { scalar.value &- $0 <= 9 }.map { String(scalar.value - $0) }
+                guard digit != nil || scalar != "º" && Letters.isLetter(scalar) else {
+                    wasDigit = nil
                     continue
                 }
-                if last != (digit != nil) { runs.append("") }
-                last = digit != nil
+                if wasDigit != (digit != nil) { runs.append("") }
+                wasDigit = digit != nil
                 hasNumber = hasNumber || digit != nil
-                runs[runs.count - 1] += digit.map { String(Int($0)) } ?? String(scalar)
+                runs[runs.count - 1] += digit ?? String(scalar)
             }
         }
         return runs
@@ -95,12 +98,16 @@ package struct PaperNumber: Hashable, Sendable {
         var scalars = Array(key.unicodeScalars)
         let places = scalars.indices.filter { ("0"..."9").contains(scalars[$0]) }
         guard let first = places.first, let last = places.last,
-            scalars[first...last].allSatisfy({ "0123456789OЗз".unicodeScalars.contains($0) })
+            scalars[first...last].allSatisfy({ "0123456789OЗ".unicodeScalars.contains($0) })
         else { return key }
         for place in first...last where scalars[place] > "9" { scalars[place] = scalars[place] == "O" ? "0" : "3" }
         return String(String.UnicodeScalarView(scalars))
     }
 
+    /// The zeros of the ASCII, Arabic, Persian and full-width digits.
+    private static let zeros: [UInt32] = [0x30, 0x660, 0x6F0, 0xFF10]
+    /// Fewer digits are a series.
+    private static let leastNumber = 6
     /// Longer runs of letters are words, such as "паспорт". A birth certificate has the series XVIII-АБ.
     private static let maxSeries = 5
     private static let seriesWords: Set = ["серия", "серии", "сер", "сериясы", "series", "serie", "seria", "ser"]

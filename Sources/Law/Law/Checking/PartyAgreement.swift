@@ -36,15 +36,16 @@ extension PartyIdentity {
 
 extension PartyIdentity.Name {
     /// True if the names are equal up to their alphabet.
-    fileprivate func isEqual(to other: Self) -> Bool {
-        let fathers = [patronymic, other.patronymic].map(Names.father).filter { !$0.isEmpty }
-        return Set(fathers).count < 2
-            && Names.key(surname: surname, name: name) == Names.key(surname: other.surname, name: other.name)
+    package func isEqual(to other: Self) -> Bool {
+        let fathers = [patronymic, other.patronymic].filter(Names.hasWord).map(Names.exactFather).filter { !$0.isEmpty }
+        return Set(fathers).count < 2 && Names.exact(surname) == Names.exact(other.surname)
+            && Names.exact(name) == Names.exact(other.name)
     }
 
     /// True if a mistake in spelling can explain the difference.
     fileprivate func soundsLike(_ other: Self) -> Bool {
         Names.sound(surname) == Names.sound(other.surname) && Names.sound(name) == Names.sound(other.name)
+            || Names.key(surname: surname, name: name) == Names.key(surname: other.surname, name: other.name)
     }
 }
 

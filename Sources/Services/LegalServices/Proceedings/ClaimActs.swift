@@ -236,7 +236,7 @@ struct ClaimActs {
     private static func isSame(_ one: PartyIdentity, _ other: PartyIdentity) -> Bool {
         if let own = one.ownNumber, let number = other.ownNumber { return own == number }
         guard let own = one.name, let name = other.name, one.birthDay == other.birthDay else { return false }
-        return Names.key(surname: own.surname, name: own.name) == Names.key(surname: name.surname, name: name.name)
+        return own.isEqual(to: name)
     }
 }
 
