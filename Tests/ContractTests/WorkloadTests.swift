@@ -10,7 +10,7 @@ import Testing
 struct WorkloadTests {
     @Test func wantedChecksShareTheirThreadsWithNoOtherOperation() {
         let sharing = Contract.Operation.all.filter { QuestionThreads.of($0) === QuestionThreads.of(.findPersons) }
-        #expect(Set(sharing) == [.findPersons, .findPlate])
+        #expect(Set(sharing) == [.findPersons, .checkWanted, .findPlate])
     }
 
     @Test func aWriteRunsAfterItsClientHasLeftAndAListDoesNot() async {

@@ -94,7 +94,9 @@ import esep
 
     @Test func aWriteIsRepeatedOnlyIfItCertainlyHadNoEffect() async {
         let lost = ConnectionFailure(Failure("Lost."), isUnsent: false)
-        #expect(await isRepeated(.findPersons, after: lost))
+        for check in [Contract.Operation.findPersons, .checkWanted, .checkWantedList] {
+            #expect(await isRepeated(check, after: lost))
+        }
         #expect(await !isRepeated(.issueToken, after: lost))
         #expect(await isRepeated(.decideApproval, after: ConnectionFailure(Failure("Dead."), isUnsent: true)))
         var noLeader = ProblemAnswer(code: "no-leader", status: 503, title: "", detail: "")

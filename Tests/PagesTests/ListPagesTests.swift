@@ -30,14 +30,42 @@ struct ListPagesTests {
         for (name, value) in form { #expect(next.contains("name=\"\(name)\" value=\"\(value)\"")) }
     }
 
+    private static let clear = WantedListAnswer.Row(wanted: WantedAnswer(searches: []))
+
+    @Test func aRefusedRowIsAskedAgainAndOnlyAHitCounts() throws {
+        let text = "Name;IIN;Passport\nLi Anna;850707100017;111\nKim Oleg;;111\nLi;;\n"
+        var check = PersonListCheck(try PersonList.rows(in: Array(text.utf8)), basis: "case 1", purpose: "check")
+        let refusals = ["document", "document", "birth"].map { WantedListAnswer.Row(refusal: .invalid("", field: $0)) }
+        check.add(WantedListAnswer(rows: refusals, freshness: []))
+        #expect(
+            check.nextRequest()?.rows.map { [$0.surname, $0.document] } == [["Li Anna", nil], ["Kim Oleg", nil]])
+        let entry = SubjectAnswer.Account(type: "3", number: "3/2026/00000007", state: "WANTED")
+        let hit = WantedListAnswer.Row(wanted: WantedAnswer(searches: [.init(entry, of: "17", isMeant: true)]))
+        check.add(WantedListAnswer(rows: [hit, Self.clear], freshness: []))
+        #expect(check.nextRequest() == nil && check.failure == nil)
+        #expect(check.results.map { $0.wanted?.state } == [.wanted, nil, nil])
+        #expect(!check.results.contains { $0.isChecked })
+    }
+
+    @Test(arguments: ["no-line", "timed-out"]) func onlyAnOfflineOfficeGetsTheRestOfAList(code: String) throws {
+        let rows = try PersonList.rows(in: Array(String(repeating: "850707100017\n", count: 3).utf8))
+        var check = PersonListCheck(rows, basis: "case 1", purpose: "check", batch: 1)
+        check.add(WantedListAnswer(rows: [Self.clear], freshness: []))
+        let outage = ProblemAnswer(code: code, status: 503, title: "", detail: "")
+        check.add(WantedListAnswer(rows: [.init(refusal: outage)], freshness: []))
+        #expect((check.nextRequest() != nil) == (code == "no-line") && check.failure == outage)
+        #expect(check.results.map(\.isChecked) == [true, false, false])
+    }
+
     @Test(arguments: [false, true]) func anUploadListsUncheckedRowsFirstAndGoesOnAfterDamage(isDamaged: Bool)
         async throws
     {
         let damage = ProblemAnswer(code: "damaged", status: 500, title: "", detail: "", problems: [])
-        let node = PreparedNode(
-            [.findPersons: PersonFindAnswer(freshness: [], subjects: []).json],
-            refusing: isDamaged ? [.findPersons: damage] : [:])
-        let file = FormField.File(name: "a.csv", bytes: Array("IIN\n850707100017\n<b>\n900101300017\n".utf8))
+        let answer = WantedListAnswer(
+            rows: [isDamaged ? .init(refusal: damage) : Self.clear, Self.clear], freshness: [])
+        let node = PreparedNode([.checkWantedList: answer.json])
+        let text = "IIN;Phone\n850707100017;1\n<b>;\n900101300017;\n"
+        let file = FormField.File(name: "a.csv", bytes: Array(text.utf8))
         var visit = Visit(
             language: .en, path: "persons/list",
             form: [FormField("basis", "case 1"), FormField("purpose", "check"), FormField("file", "", file: file)],
@@ -48,8 +76,9 @@ struct ListPagesTests {
         }
         visit.query["answer"] = address.split(separator: "=").last.map(String.init)
         let html = try CardDesk.content(try await PersonListPage().show(visit)).text
-        let summary = isDamaged ? "NOT CHECKED: 3" : "NOT CHECKED: 1 · Not wanted: 2"
+        let summary = isDamaged ? "NOT CHECKED: 2 · Not wanted: 1" : "NOT CHECKED: 1 · Not wanted: 2"
         #expect(html.contains(summary) && html.contains("&lt;b&gt;"))
-        #expect(node.questions.count == 2)
+        #expect(html.contains("Columns not compared: «Phone»"))
+        #expect(node.questions.count == 1)
     }
 }

@@ -120,8 +120,8 @@ struct PersonPagesTests {
 
     @Test(arguments: [
         ["iin": iin], ["iin": iin, "basis": "75-1"], asked(["iin": "850707100018"]), asked([:]),
-        asked(["surname": "Ахметов"]), asked(["surname": "Ахметов", "name": "Ержан", "birth": "7.7.85"]),
-        asked(["bin": iin, "surname": "Ахметов"]),
+        asked(["surname": "Ахметов", "name": "Ержан", "birth": "7.7.85"]),
+        asked(["bin": iin, "surname": "Ахметов"]), asked(["organisation": "Нива", "iin": iin]),
     ])
     func anIncompleteSearchReachesNoNodeAndKeepsTheTypedTexts(fields: [String: String]) async throws {
         let node = Self.node([])

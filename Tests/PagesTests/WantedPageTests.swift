@@ -15,7 +15,12 @@ struct WantedPageTests {
     }
 
     private static func page(_ answer: PersonFindAnswer, _ language: Language, _ login: String) async throws -> String {
-        let node = PreparedNode([.findPersons: answer.answeringFirst().json])
+        let searches = answer.subjects.flatMap { person in
+            person.accounts.filter(\.isOpenSearch).map { WantedAnswer.Search($0, of: person.subject, isMeant: true) }
+                + person.perhaps.map { WantedAnswer.Search($0.accounts[0], of: $0.subject, isMeant: false) }
+        }
+        let verdict = WantedAnswer(searches: searches, gaps: answer.unreadRecords == nil ? [] : [.unreadable])
+        let node = PreparedNode([.findPersons: answer.answering(verdict).json])
         return try await NationSession(node: node, language: language, login: "\(login)-\(language)")
             .send("persons", PersonPagesTests.asked(["iin": PersonPagesTests.iin])).html
     }
@@ -35,6 +40,15 @@ struct WantedPageTests {
             try #require(html.firstRange(of: "class=\"num\">\(number)")).lowerBound
         }
         #expect(rows[0] < rows[1])
+    }
+
+    @Test func theQuickCheckShowsTheVerdictAndOffersAllRecords() async throws {
+        let wanted = WantedAnswer(searches: [.init(Self.search, of: "17", isMeant: true)])
+        let node = PreparedNode([.checkWanted: WantedCheckAnswer(wanted: wanted, freshness: []).json])
+        let html = try await NationSession(node: node, language: .en, login: "quick")
+            .send("persons", PersonPagesTests.asked(["organisation": "Нива", "scope": "wanted"])).html
+        #expect(html.contains(">WANTED: DETAIN</h1>") && html.contains("name=\"organisation\" value=\"Нива\""))
+        #expect(node.questions.map { $0.body?["organisation"] } == [.string("Нива")])
     }
 
     @Test func somebodyWhoIsPerhapsTheSameIsNamedAndCanBeOpened() async throws {

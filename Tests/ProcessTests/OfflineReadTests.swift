@@ -127,9 +127,14 @@ extension ProcessTests {
                 #expect(result.status == 1 && result.output.hasPrefix("NOT KNOWN WHETHER WANTED"), "\(result)")
                 #expect(result.output.contains(notice) == (number == iin) && !result.errors.contains("may have been"))
             }
-            let list = try office.run(
-                ["person", "find", "--iin", "-"] + reasons, input: Array("\(losingIIN)\n\(iin)\n".utf8))
-            #expect(list.status == 1 && list.output.contains(notice), "\(list)")
+            for (options, input) in [
+                ([], "\(losingIIN)\n\(iin)"), (["--wanted"], "\(losingIIN)\n\(iin)"), (["--wanted"], iin),
+            ] {
+                let list = try office.run(
+                    ["person", "find", "--iin", "-"] + options + reasons, input: Array(input.utf8))
+                #expect(list.status == 1 && list.output.contains(notice), "\(list)")
+                #expect(list.output.contains("NOT KNOWN WHETHER WANTED") && !list.output.contains("Not wanted"))
+            }
             let page = try officer.text(
                 of: "persons", form: [("iin", iin), ("basis", "test"), ("purpose", "training")])
             #expect(page.contains(notice) && page.contains("registers were not asked"))

@@ -22,6 +22,23 @@ extension ProcessTests {
             let partial = try cluster.centre.run(Self.find, input: list + Array("IIN\n".utf8))
             #expect(partial.output.hasPrefix("850707100017 (line 3): "), "\(partial)")
             #expect(partial.status == 1 && partial.output.contains("IIN (line 4): NOT CHECKED"), "\(partial)")
+
+            let quick = try cluster.centre.done(
+                Self.find + ["--wanted", "--language", "ru"], input: Array("850707100017".utf8))
+            #expect(quick.output.hasPrefix("В РОЗЫСКЕ"), "\(quick)")
+            let file = cluster.folder.path("staff.csv")
+            let rows = [
+                "ФИО;Дата рождения;ИИН;Телефон", "Ли Анна;01.01.1990;900101300017;1", "Ли Анна;1.1.90;;",
+                "Әбдірахманов Қайрат;07.07.1985;;", "Әбдірахманов Қайрат;07.07.1985;8,5E+11;",
+            ]
+            try rows.joined(separator: "\n").write(toFile: file, atomically: false, encoding: .utf8)
+            let check = ["person", "find", "--file", file, "--basis", "list 8", "--purpose", "check"]
+            let staff = try cluster.centre.run(check + ["--json"])
+            #expect(staff.lines.map { $0["wanted"]["state"].text } == ["no_open_search", nil, "wanted", "wanted"])
+            #expect(staff.status == 1 && staff.lines.map { $0["error"].exists } == [false, true, false, true])
+            let text = try cluster.centre.run(check).output
+            #expect(text.hasPrefix("Әбдірахманов Қайрат, 07.07.1985 (line 4): WANTED"), "\(text)")
+            #expect(text.contains("Columns not compared: «Телефон»"), "\(text)")
         }
 
         @Test func leftOverLinesAreRefusedAndRepeatedOptionsAreNamed() throws {

@@ -30,7 +30,8 @@ package enum RetryRule: Sendable {
     case singleUse
 
     private static let postedReads: Set<Contract.Operation> = [
-        .findPersons, .findPlate, .searchRecords, .describeRecords, .searchJournal, .runReport, .runQuery,
+        .findPersons, .checkWanted, .checkWantedList, .findPlate, .searchRecords, .describeRecords, .searchJournal,
+        .runReport, .runQuery,
         .listQueryCards, .planPersonal,
     ]
     private static let singleUses: Set<Contract.Operation> = [

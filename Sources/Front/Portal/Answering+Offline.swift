@@ -27,8 +27,37 @@ extension Answering {
         let (reply, outage) = await forwardRead(question)
         guard var problem = outage else { return reply }
         do throws(NodeError) {
-            let query: PersonFindRequest = try question.call.request()
-            var call = ServiceCall(.searchRecords, body: RecordSearchRequest(query).bytes, caller: question.call.caller)
+            problem = await withOwnCards(problem, for: try question.call.request(), question.call.caller)
+        } catch {
+            problem.remedy = error.sentence
+        }
+        return marked(.problem(problem), for: [problem])
+    }
+
+    /// Forwards a list of wanted checks. If the centre is unavailable, each row fails like a single query.
+    func checkList(_ question: Question) async -> Reply {
+        let (reply, outage) = await forwardRead(question)
+        guard let outage else { return reply }
+        guard let list: WantedListRequest = try? question.call.request(), list.basis.isReason, list.purpose.isReason,
+            (1...WantedListRequest.maxRows).contains(list.rows.count)
+        else { return .problem(outage) }
+        var problems: [ProblemAnswer] = []
+        for query in list.requests { problems.append(await withOwnCards(outage, for: query, question.call.caller)) }
+        let rows = problems.map { problem in
+            var row = WantedListAnswer.Row(refusal: problem)
+            row.local = problem.local
+            row.refusal?.local = nil
+            return row
+        }
+        return marked(.json(WantedListAnswer(rows: rows, freshness: [])), for: problems)
+    }
+
+    private func withOwnCards(
+        _ outage: ProblemAnswer, for query: PersonFindRequest, _ caller: Caller
+    ) async -> ProblemAnswer {
+        var problem = outage
+        do throws(NodeError) {
+            var call = ServiceCall(.searchRecords, body: RecordSearchRequest(query).bytes, caller: caller)
             (call.caller.basis, call.caller.purpose) = (query.basis, query.purpose)
             guard query.basis.isReason, query.purpose.isReason else {
                 throw NodeError(.forbidden, "A query for personal data needs a basis and a purpose. Nothing was shown.")
@@ -42,10 +71,16 @@ extension Answering {
         } catch {
             problem.remedy = error.sentence
         }
-        var failure = Reply.problem(problem)
-        if let names = problem.local?.unreadable, !names.isEmpty { failure.unreadable = names.joined(separator: ", ") }
-        failure.isRebuilding = node.condition.lacksRecords
-        return failure
+        return problem
+    }
+
+    /// Adds to a reply what the territory's own cards can lack.
+    private func marked(_ reply: Reply, for problems: [ProblemAnswer]) -> Reply {
+        var reply = reply
+        let names = Set(problems.flatMap { $0.local?.unreadable ?? [] }).sorted()
+        if !names.isEmpty { reply.unreadable = names.prefix(100).joined(separator: ", ") }
+        reply.isRebuilding = node.condition.lacksRecords
+        return reply
     }
 }
 
@@ -62,7 +97,8 @@ extension Contract.Operation {
     var isRead: Bool {
         row.method == .get
             || [
-                .findPersons, .runQuery, .listQueryCards, .searchJournal, .disclosePerson, .certifyPerson,
+                .findPersons, .checkWanted, .checkWantedList, .runQuery, .listQueryCards, .searchJournal,
+                .disclosePerson, .certifyPerson,
                 .planPersonal,
             ]
             .contains(self)

@@ -58,7 +58,10 @@ package struct Answering: Sendable {
             if !isTerritory, !isForwarded, question.call.operation == .feedFacts {
                 return try await answerFeed(question)
             }
-            if isTerritory, question.call.operation == .findPersons { return await findPersons(question) }
+            if isTerritory, [.findPersons, .checkWanted].contains(question.call.operation) {
+                return await findPersons(question)
+            }
+            if isTerritory, question.call.operation == .checkWantedList { return await checkList(question) }
             if isTerritory, [.runQuery, .listQueryCards].contains(question.call.operation) {
                 return try await query(question)
             }

@@ -14,11 +14,11 @@ enum Workload {
 }
 
 extension Contract.Operation {
-    private static let checks: Set<Self> = [.findPersons, .findPlate]
+    private static let checks: Set<Self> = [.findPersons, .checkWanted, .findPlate]
     private static let monitoring: Set<Self> = [.showStatus, .showNode, .checkCluster, .showDesk]
     private static let lists: Set<Self> = [
         .listRecords, .searchRecords, .listUnsent, .listDiscrepancies, .listProceedings, .listAccounts, .listFindings,
-        .listPersonal, .planPersonal, .listLimitations, .listHeld,
+        .listPersonal, .planPersonal, .listLimitations, .listHeld, .checkWantedList,
     ]
     /// Long reads that record their progress or their delivery.
     private static let deliveries: Set<Self> = [.openBox, .exportRecords, .feedFacts]

@@ -23,30 +23,37 @@ struct PersonFind: NodeCommand {
         abstract: "Find a person or organisation by number, name, birth date or identity document.",
         discussion: """
             Search by any two of these: surname, first name or initial, patronymic, and date or year of birth. An \
-            individual identification number (IIN), a business identification number (BIN), or a passport or identity \
-            card number is sufficient alone. Give everything that the identity document shows, because a wanted notice \
-            can lack the IIN. Alternative spellings, previous names and passport transliterations also match.
+            individual identification number (IIN), a business identification number (BIN), the name of an \
+            organisation, or a passport or identity card number is sufficient alone. Give everything that the identity \
+            document shows, because a wanted notice can lack the IIN. Other spellings and previous names also match.
 
-            Wanted persons are listed first, then the closest matches, at most ten. The centre writes every query to \
-            the audit log, with its basis and purpose, before it responds. An offline territory lists its own cards \
-            instead, and the exit status is 1.
+            Wanted persons are listed first, then the closest matches, at most ten. With --wanted, the result has only \
+            the wanted status and the open notices. The centre writes every query to the audit log, with its basis and \
+            purpose, before it responds. An offline territory lists its own cards instead, and the exit status is 1.
+
+            With --file, each row gets a wanted check with all its columns: IIN, BIN, Full name, Surname, First name, \
+            Patronymic, Date of birth, Document and Organisation. Headings can be in Kazakh, Russian or English.
 
             Other users of the machine can read a command line, so pass numbers on standard input. If you give no \
-            other criteria, the input can be a list with one number per line. Each number gets its own result and \
-            audit entry, and wanted persons come first. With --json, each result is one line, in input order. The exit \
-            status is 1 if any line was not checked.
+            other criteria, the input can be a list with one number per line.
 
-              esep person find --iin - --basis "case 75-1/2026" \\
+            Each row of a file or list gets its own result and audit entry, and wanted persons come first. With \
+            --json, each result is one line, in input order. The exit status is 1 if any row was not checked.
+
+              esep person find --wanted --iin - --basis "case 75-1/2026" \\
                 --purpose "before a trial" --data centre
               esep person find --surname Ахметов --name Ержан --birth 1985-07-07 --basis … \\
                 --purpose … --data kz-75
+              esep person find --organisation "ТОО Ак Бидай" --basis … --purpose … --data centre
               esep person find --file staff.xlsx --basis … --purpose … --data centre
               esep person find --document - --basis … --purpose … --data centre
             """)
 
+    @Flag(help: "Show only whether the person is wanted, and the open notices.") var wanted = false
     @Option(help: "Twelve digits, or - to read them from standard input.") var iin: String?
     @Option(help: "Twelve digits, or - to read them from standard input.") var bin: String?
-    @Option(help: "Check every IIN in this file: text, CSV or a workbook.") var file: String?
+    @Option(help: "The name of an organisation, with or without its legal form.") var organisation: String?
+    @Option(help: "Check whether the persons in this file are wanted: text, CSV or a workbook.") var file: String?
     @Option(help: "A current or previous surname, in Kazakh, Russian or Latin spelling.") var surname: String?
     @Option(help: "The first name or its initial, or - if the person has none.") var name: String?
     @Option(help: "The patronymic, in any form.") var patronymic: String?
@@ -59,54 +66,54 @@ struct PersonFind: NodeCommand {
     @OptionGroup var target: NodeOptions
 
     mutating func validate() throws {
-        let names = [surname, name, patronymic].compactMap(\.self)
-        let byFacts = !names.isEmpty || birth != nil || document != nil
+        let isPerson = [iin, surname, name, patronymic, birth, document].contains { $0 != nil }
+        let isEntity = bin != nil || organisation != nil
         if file != nil {
-            if byFacts || iin != nil || bin != nil { throw ValidationError("Give --file without other criteria.") }
-            return
-        }
-        guard (bin != nil) != (iin != nil || byFacts) else {
-            throw ValidationError("Give --bin alone, or any of --iin, --surname, --name, --birth and --document.")
-        }
-        guard byFacts, document == nil, iin == nil else { return }
-        if names.isEmpty { throw ValidationError("Give a name, too: --surname or --name.") }
-        // An option can have several words of a name.
-        if names.count == 1, birth == nil, !names[0].trimmed.contains(" ") {
-            throw ValidationError("Add the birth date, the father's name or a paper.")
+            if isPerson || isEntity { throw ValidationError("Give --file without other criteria.") }
+        } else if isPerson == isEntity {
+            throw ValidationError(
+                "Give --bin or --organisation for an organisation, or else any of --iin, --surname, --name, --birth "
+                    + "and --document.")
         }
     }
 
     func execute() async throws {
-        if let file { return try await find(IINList.lines(in: fileBytes(file))) }
-        let facts = [iin, bin, document, surname, name, patronymic, birth].compactMap(\.self)
-        guard facts == ["-"] else {
-            let person = try iin.map { try SecretWord.read($0, "--iin", before: document == "-" ? 1 : 0) }
-            let paper = try document.map { try SecretWord.read($0, "--document") }
-            return try await find(request(iin: person, bin: bin, document: paper))
-        }
-        let list = try SecretWord.readList(iin != nil ? "--iin" : bin != nil ? "--bin" : "--document")
-        if list.count == 1 { return try await find(request(for: list[0].value)) }
-        try await find(list.map { IINList.Line(line: $0.line, text: $0.value) })
-    }
-
-    /// Returns the query for one number of a list.
-    func request(for number: String) -> PersonFindRequest {
-        request(
-            iin: (iin ?? file).map { _ in number }, bin: bin.map { _ in number }, document: document.map { _ in number }
-        )
-    }
-
-    private func request(iin: String?, bin: String?, document: String?) -> PersonFindRequest {
-        PersonFindRequest(
-            iin: iin, bin: bin, surname: surname, name: name, patronymic: patronymic, birth: birth, document: document,
+        if let file { return try await check(PersonList.rows(in: fileBytes(file))) }
+        let given = [iin, bin, document, organisation, surname, name, patronymic, birth].compactMap(\.self)
+        var request = PersonFindRequest(
+            organisation: organisation, surname: surname, name: name, patronymic: patronymic, birth: birth,
             basis: basis, purpose: purpose)
+        guard given == ["-"],
+            let fact: PersonRow.Fact = iin != nil ? .iin : bin != nil ? .bin : document.map({ _ in .document })
+        else {
+            request.iin = try iin.map { try SecretWord.read($0, "--iin", before: document == "-" ? 1 : 0) }
+            request.bin = try bin.map { try SecretWord.read($0, "--bin") }
+            request.document = try document.map { try SecretWord.read($0, "--document") }
+            return try await find(request)
+        }
+        let rows = try SecretWord.readList("--" + fact.rawValue).map {
+            PersonRow(line: $0.line, label: $0.value, facts: [fact: $0.value])
+        }
+        guard rows.count == 1 else { return try await check(rows) }
+        try await find(PersonFindRequest(rows[0].facts, basis: basis, purpose: purpose))
     }
+
+    /// Makes the centre word each search of a wanted check.
+    var wording: [(String, String?)] { [("language", words.language.rawValue)] }
 
     private func find(_ request: PersonFindRequest) async throws {
         try await connection.withClient { client in
-            let answer: PersonFindAnswer
             do {
-                answer = try await client.ask(.findPersons, request)
+                if wanted {
+                    let answer: WantedCheckAnswer = try await client.ask(.checkWanted, request, query: wording)
+                    guard !json else { return Console.say(answer.json) }
+                    let notes = FreshnessText.heard(answer.freshness) + (await client.heldBackNote())
+                    Console.say(Self.text(answer.wanted) + "\n\n" + Self.wrapped(notes))
+                } else {
+                    let answer: PersonFindAnswer = try await client.ask(.findPersons, request)
+                    guard !json else { return Console.say(answer.json) }
+                    try await say(answer, client)
+                }
             } catch let problem as ProblemAnswer {
                 guard let cards = problem.local else { throw problem }
                 if json {
@@ -116,8 +123,6 @@ struct PersonFind: NodeCommand {
                 }
                 throw problem
             }
-            guard !json else { return Console.say(answer.json) }
-            try await say(answer, client)
         }
     }
 }

@@ -14,6 +14,21 @@ extension PersonFind {
     static func text(_ answer: PersonFindAnswer, _ names: Names, mayDecide: Bool = false) -> String {
         PersonFindText(answer: answer, names: names, mayDecide: mayDecide).text
     }
+
+    /// Returns the lines that the centre has worded, so that the command need not download the law.
+    static func text(_ wanted: WantedAnswer) -> String {
+        let further = wanted.searches.dropFirst().map { $0.text ?? $0.entry.number }
+        return text(ofSearches: [wanted.text ?? wanted.state.rawValue] + further)
+    }
+
+    /// In a pipe, each search keeps one line, so that `head -1` and `grep` give all of it.
+    fileprivate static func text(ofSearches lines: [String]) -> String {
+        lines.map { Table.wrapped(DisplayText.printable($0), width: Table.screenWidth ?? .max) }.joined(separator: "\n")
+    }
+
+    static func wrapped(_ notes: String) -> String {
+        notes.split(separator: "\n").map { PersonFindText.line(String($0)) }.joined(separator: "\n")
+    }
 }
 
 /// Answer about a person for a terminal: open searches, other open entries, ended entries, and then the cards.
@@ -26,12 +41,9 @@ private struct PersonFindText {
     private var words: WantedWords { names.wanted }
 
     var text: String {
-        let wanted = WantedAnswer(answer)
-        // In a pipe, each search keeps one line, so that `head -1` and `grep` give all of it.
-        let searches = ([words.line(wanted)] + wanted.searches.dropFirst().map { words.line($0) }).map { line in
-            Table.wrapped(DisplayText.printable(line.text), width: Table.screenWidth ?? .max)
-        }
-        var parts = [searches.joined(separator: "\n")] + answer.subjects.flatMap(paragraphs)
+        let wanted = WantedAnswer(answer, about: nil)
+        let searches = [words.line(wanted)] + wanted.searches.dropFirst().map { words.line($0) }
+        var parts = [PersonFind.text(ofSearches: searches.map(\.text))] + answer.subjects.flatMap(paragraphs)
         if answer.subjects.isEmpty, wanted.isComplete, answer.conflicts.isEmpty {
             parts.append("No person or organisation was found.")
         }
@@ -44,8 +56,7 @@ private struct PersonFindText {
                         "More persons have this name than are shown. Search again with the date of birth or the IIN.")))
         }
         let notes = FreshnessText.heard(answer.freshness) + DerivationText.note(answer.derivedPercent)
-        return (parts + [notes.split(separator: "\n").map { line(String($0)) }.joined(separator: "\n")])
-            .joined(separator: "\n\n")
+        return (parts + [PersonFind.wrapped(notes)]).joined(separator: "\n\n")
     }
 
     private func paragraphs(about subject: SubjectAnswer) -> [String] {
@@ -120,7 +131,9 @@ private struct PersonFindText {
             || names.accountType(account.type)?.states.contains { $0.code == account.state && $0.isEnd } == true
     }
 
-    private func line(_ text: String, indent: Int = 0) -> String {
+    private func line(_ text: String, indent: Int = 0) -> String { Self.line(text, indent: indent) }
+
+    static func line(_ text: String, indent: Int = 0) -> String {
         Table.wrapped(DisplayText.printable(text), width: Self.width, indent: indent)
     }
 

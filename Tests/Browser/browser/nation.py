@@ -84,6 +84,11 @@ def wanted_first(stage):
         assert all(part in line for part in ["10.03.2026", "CC-188", body, surname]), f"{language}: {line}"
         assert "esep " not in window.text("main"), "a requester is sent to a command"
     window.open(stage.address("persons", language="en"))
+    window.script("document.querySelector('select[name=scope]').value = 'wanted'")
+    ask(iin=iin)(stage, window)
+    first_screen(heads["en"])
+    assert not window.all("main a[href*='/records/']"), "the quick check shows other cards"
+    window.open(stage.address("persons", language="en"))
     ask(surname=surname, name="Ерлан")(stage, window)
     assert "born 07.07.1985" in first_screen("PERHAPS WANTED")
     assert len(window.all("tbody .wanted")) == 1 and window.text("tbody tr:first-child .wanted") == heads["en"]

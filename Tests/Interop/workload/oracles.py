@@ -4,6 +4,7 @@ import collections
 import decimal
 import http.client
 import json
+import random
 import urllib.parse
 
 import local_queries
@@ -179,6 +180,52 @@ def corrected_queries(state, name, fields):
             yield person_query(fields)
 
 
+def full_query(fields):
+    known = {key: fields.get("person." + key) for key in ("iin", "surname", "name", "patronymic", "birth_date")}
+    return {key.removesuffix("_date"): value for key, value in known.items() if value not in (None, "unknown")}
+
+
+def verdicts(state, queries):
+    """Returns the verdicts of the quick check, of the row of a list, and of the full response; None for a refusal."""
+
+    def verdict(answer):
+        wanted = answer.get("wanted")
+        return wanted and (wanted["state"], sorted(one["entry"]["number"] for one in wanted["searches"]))
+
+    centre = state.network.centre
+    rows = centre.get("persons/wanted/list", WHY | {"rows": queries})["rows"]
+    return [
+        (
+            verdict(centre.call("persons/wanted", WHY | query)[1]),
+            verdict(row),
+            verdict(centre.call("persons/find", WHY | query)[1]),
+        )
+        for query, row in zip(queries, rows, strict=True)
+    ]
+
+
+def check_verdicts(state):
+    """All three operations agree, and show only open notices. `check_wanted` proves that they miss none."""
+    persons = [*state.notices.values(), *state.inputs.persons]
+    queries = {str(query): query for fields in persons for query in (person_query(fields), full_query(fields)) if query}
+    sample = random.Random(len(state.steps)).sample(list(queries.values()), min(len(queries), 40))
+    if not sample:
+        return
+
+    def differences():
+        listed = state.network.centre.get("accounts", type="3", limit=1000, **WHY)
+        ended = {one["number"] for one in listed if one["state"] != "WANTED"}
+        return [
+            (query, three)
+            for query, three in zip(sample, verdicts(state, sample), strict=True)
+            if three.count(three[0]) < 3 or (three[0] and ended.intersection(three[0][1]))
+        ]
+
+    # The registers can still change between two requests.
+    for query, three in remaining(differences) or []:
+        state.fail("wanted checks agree", list(query), (query, three))
+
+
 def check_wanted(state, names):
     """A notice that nobody has ended, cancelled, reassigned or destroyed is found by the person that it names."""
     live = {name: state.notices[name] for name in state.notices if state.national[name]["state"] == "accounted"}
@@ -193,7 +240,7 @@ def check_wanted(state, names):
 
     def is_missed(query):
         if str(query) not in results:
-            results[str(query)] = state.network.centre.call("persons/find", WHY | query)
+            results[str(query)] = state.network.centre.call("persons/wanted", WHY | query)
         status, result = results[str(query)]
         # A name such as "-" is no valid query.
         return status == 200 and result["wanted"]["state"] == "no_open_search"
@@ -228,6 +275,7 @@ def check_all_records(state):
             ):
                 state.fail("an office finds its records", "", iin, name)
     check_wanted(state, state.notices)
+    check_verdicts(state)
     holds.check(state, list(state.cards))
     held = holds.queue(state)
     of_centre = {step["body"]["kind"] for step in state.steps if step["do"] == "step"}

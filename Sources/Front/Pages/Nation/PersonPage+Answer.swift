@@ -1,12 +1,19 @@
 import Contract
 import Law
+import Sheets
 
 extension PersonPage {
     /// Returns whether the person is wanted.
     func headline(_ kept: KeptAnswers.Kept, _ form: AuditedReadForm) throws(ContractError) -> HTML {
+        if let check = try wantedCheck(in: kept) { return WantedView(form.visit).banner(check.wanted) }
         let found = try PersonFindAnswer(json: kept.answer)
         let chosen = found.subjects.count > 1 ? chosen(in: found, form.visit) : nil
         return WantedView(form.visit).banner(WantedAnswer(found, about: chosen))
+    }
+
+    /// Returns nil if the visitor has asked for the full response.
+    private func wantedCheck(in kept: KeptAnswers.Kept) throws(ContractError) -> WantedCheckAnswer? {
+        kept.field(Self.scope) == Self.onlyWanted ? try WantedCheckAnswer(json: kept.answer) : nil
     }
 
     /// Returns the person whom the visitor has picked from the list, or about whom a decision was sent.
@@ -18,9 +25,12 @@ extension PersonPage {
 
     /// Returns the only subject, or the subject that the visitor chose, or a list without details.
     func answer(_ kept: KeptAnswers.Kept, _ form: AuditedReadForm) throws(ContractError) -> HTML {
-        let found = try PersonFindAnswer(json: kept.answer)
         let visit = form.visit
         let words = AuditedReadWords(visit)
+        if let check = try wantedCheck(in: kept) {
+            return Self.fullResponse(about: Self.facts(kept.field), kept, visit) + words.freshness(check.freshness)
+        }
+        let found = try PersonFindAnswer(json: kept.answer)
         let freshness = words.freshness(found.freshness) + words.derivation(found.derivedPercent)
         if let subject = chosen(in: found, visit) {
             let back: HTML = "<p><a href=\"\(visit.link(path))?answer=\(kept.key)\">\(visit(Self.allFound))</a></p>"
@@ -30,7 +40,8 @@ extension PersonPage {
         let cut: HTML = found.isCut ? "<p class=\"remark warn\">\(others)</p>" : ""
         if found.subjects.isEmpty {
             let nobody: HTML = "<div class=\"panel\"><h2>\(visit(Self.nobody))</h2></div>"
-            let isComplete = WantedAnswer(found).isComplete && found.conflicts.isEmpty && found.derivedPercent == nil
+            let isComplete =
+                WantedAnswer(found, about: nil).isComplete && found.conflicts.isEmpty && found.derivedPercent == nil
             return "\(cut)\(nobody, if: isComplete)\(freshness)"
         }
         if found.subjects.count == 1 { return "\(cut)\(SubjectView(found.subjects[0], kept, form).html)\(freshness)" }

@@ -1,10 +1,12 @@
 import Contract
 import Law
+import Sheets
 
 /// Search for a person or an organisation in the whole nation.
 struct PersonPage: AuditedReadPage {
     let path = "persons"
     let look = Contract.Operation.findPersons
+    let operations: [Contract.Operation] = [.findPersons, .checkWanted]
     let menu: MenuEntry? = MenuEntry(Labels(en: "Persons", kk: "Адамдар", ru: "Лица"), place: 100)
     let button = Labels(en: "Find", kk: "Іздеу", ru: "Найти")
 
@@ -22,6 +24,7 @@ struct PersonPage: AuditedReadPage {
     func fields(_ form: AuditedReadForm) -> HTML {
         let visit = form.visit
         let digits: HTML = " inputmode=\"numeric\" data-kind="
+        let scopes = [("", visit(Self.everything)), (Self.onlyWanted, visit(Self.wantedStatus))]
         return """
             <h2>\(visit(Self.who))</h2>\(form.row("iin", Self.iin, hint: Self.together, more: digits + "\"iin\""))\
             \(form.row("surname", Self.surname, hint: Self.anySpelling))\
@@ -29,14 +32,17 @@ struct PersonPage: AuditedReadPage {
             \(form.row("patronymic", Self.patronymic, isOptional: true))\
             \(form.row("birth", Self.birth, width: "w-day", hint: Self.orYear, isOptional: true))\
             \(form.row("document", Self.document, hint: Self.aloneToo, isOptional: true))\
-            <h3>\(visit(Self.orEntity))</h3>\(form.row("bin", Self.bin, more: digits + "\"bin\""))
+            <h3>\(visit(Self.orEntity))</h3>\(form.row("bin", Self.bin, more: digits + "\"bin\""))\
+            \(form.row("organisation", Self.organisation, hint: Self.anyForm))\
+            <h2>\(visit(Self.whatToShow))</h2>\(form.choice(Self.scope, Self.result, scopes, isOptional: false))
             """
     }
 
     func problems(_ visit: Visit) -> [AuditedReadProblem] {
         let (iin, bin) = (visit.field("iin"), visit.field("bin"))
-        let isByFacts = Self.facts.contains { !visit.field($0).isEmpty }
-        switch [!iin.isEmpty || isByFacts, !bin.isEmpty].count(where: { $0 }) {
+        let given = Self.facts { visit.field($0) }.keys
+        let isEntity = given.map { [.bin, .organisation].contains($0) }
+        switch Set(isEntity).count {
         case 0: return [AuditedReadProblem("iin", visit(Self.nothing))]
         case 1: break
         default: return [AuditedReadProblem("bin", visit(Self.several))]
@@ -47,32 +53,40 @@ struct PersonPage: AuditedReadPage {
         if !bin.isEmpty, Identification.number(reading: bin, isOfEntity: true) == nil {
             return [AuditedReadProblem("bin", visit(Self.wrongNumber))]
         }
-        guard isByFacts else { return [] }
-        var problems: [AuditedReadProblem] = []
         let birth = visit.field("birth")
-        if !birth.isEmpty, Day(written: birth) == nil, Day.birthYear(birth) == nil {
-            problems.append(AuditedReadProblem("birth", visit(AuditedReadWords.wrongDay)))
+        guard birth.isEmpty || Day(written: birth) != nil || Day.birthYear(birth) != nil else {
+            return [AuditedReadProblem("birth", visit(AuditedReadWords.wrongDay))]
         }
-        guard visit.field("document").isEmpty, iin.isEmpty else { return problems }
-        let names = ["surname", "name", "patronymic"].map { visit.field($0) }.filter { !$0.isEmpty }
-        if names.isEmpty {
-            problems.append(AuditedReadProblem("surname", visit(Self.noNameGiven)))
-        } else if names.count == 1, birth.isEmpty, !names[0].contains(" ") {
-            problems.append(AuditedReadProblem("birth", visit(Self.oneFact)))
-        }
-        return problems
+        return []
     }
 
-    /// Fields of which any two find a person.
-    private static let facts = ["surname", "name", "patronymic", "birth", "document"]
+    /// Field that chooses between the full response and the wanted check, and its value for the wanted check.
+    static let (scope, onlyWanted) = ("scope", "wanted")
+
+    /// Returns the filled fields of the form.
+    static func facts(_ field: (String) -> String) -> [PersonRow.Fact: String] {
+        Dictionary(uniqueKeysWithValues: PersonRow.Fact.allCases.map { ($0, field($0.rawValue)) }).filter {
+            !$1.isEmpty
+        }
+    }
+
+    /// Returns a button that asks for the full response, with the reasons of an earlier answer.
+    static func fullResponse(
+        about facts: [PersonRow.Fact: String], _ kept: KeptAnswers.Kept, _ visit: Visit
+    ) -> HTML {
+        let fields: [HTML] = PersonRow.Fact.allCases.compactMap { fact in
+            facts[fact].map { AuditedReadForm.hidden(fact.rawValue, $0) }
+        }
+        let button: HTML = "<button class=\"button\">\(visit(everything))</button>"
+        return visit.form(to: PersonPage().path, "\(fields)\(AuditedReadForm.sameReasons(kept))\(button)")
+    }
 
     func ask(_ visit: Visit) async throws(ProblemAnswer) -> JSONValue {
-        func given(_ name: String) -> String? { visit.field(name).isEmpty ? nil : visit.field(name) }
-        let request = PersonFindRequest(
-            iin: given("iin"), bin: given("bin"), surname: given("surname"), name: given("name"),
-            patronymic: given("patronymic"), birth: Day(written: visit.field("birth"))?.text ?? given("birth"),
-            document: given("document"), basis: visit.field("basis"), purpose: visit.field("purpose"))
-        return try await visit.node.ask(look, names: [:], query: [:], body: request.json)
+        var request = PersonFindRequest(
+            Self.facts { visit.field($0) }, basis: visit.field("basis"), purpose: visit.field("purpose"))
+        request.birth = Day(written: visit.field("birth"))?.text ?? request.birth
+        let operation = visit.field(Self.scope) == Self.onlyWanted ? .checkWanted : look
+        return try await visit.node.ask(operation, names: [:], query: [:], body: request.json)
     }
 
     func decide(_ visit: Visit) async throws(ProblemAnswer) -> Labels { try await CardDecision.decide(visit) }
@@ -113,24 +127,29 @@ extension PersonPage {
         kk: "Қазақша, орысша немесе латын әріптерімен, бұрынғысы да болады",
         ru: "Казахскими, русскими или латинскими буквами, можно прежнюю")
     private static let nothing = Labels(
-        en: "Enter an IIN, a BIN, or two details about the person.",
-        kk: "ЖСН-ді, БСН-ді немесе адам туралы екі деректі жазыңыз.",
-        ru: "Укажите ИИН, БИН или два признака лица.")
+        en: "Enter an IIN, two details about the person, or the BIN or name of an organisation.",
+        kk: "ЖСН-ді, адам туралы екі деректі немесе ұйымның БСН-ін не атауын жазыңыз.",
+        ru: "Укажите ИИН, два признака лица либо БИН или наименование организации.")
     private static let several = Labels(
-        en: "Search for a person or for an organisation. Clear the BIN or the other fields.",
-        kk: "Не адамды, не ұйымды іздеңіз. БСН-ді немесе қалған өрістерді тазалаңыз.",
-        ru: "Ищите либо лицо, либо организацию. Очистите БИН или остальные поля.")
+        en: "Search for a person or for an organisation. Clear the fields of one of them.",
+        kk: "Не адамды, не ұйымды іздеңіз. Біреуінің өрістерін тазалаңыз.",
+        ru: "Ищите либо лицо, либо организацию. Очистите поля одного из них.")
     private static let patronymic = Labels(en: "Father's name", kk: "Әкесінің аты", ru: "Отчество")
     private static let document = Labels(
         en: "Passport or identity card", kk: "Паспорт немесе жеке куәлік", ru: "Паспорт или удостоверение личности")
     private static let aloneToo = Labels(
         en: "You can search by this number alone", kk: "Нөмірі аты-жөнісіз де табады",
         ru: "По номеру можно найти и без имени")
-    private static let noNameGiven = Labels(
-        en: "Also enter a surname or a first name.", kk: "Тегін немесе атын да жазыңыз.",
-        ru: "Укажите также фамилию или имя.")
-    private static let oneFact = Labels(
-        en: "Add the birth date, the father's name or an identity document.",
-        kk: "Туған күнін, әкесінің атын немесе құжатын қосыңыз.", ru: "Добавьте дату рождения, отчество или документ.")
+    private static let organisation = Labels(
+        en: "Name of the organisation", kk: "Ұйымның атауы", ru: "Наименование организации")
+    private static let anyForm = Labels(
+        en: "With or without the legal form", kk: "Ұйымдық-құқықтық нысанымен немесе онсыз",
+        ru: "С организационно-правовой формой или без неё")
+    private static let whatToShow = Labels(en: "What to show", kk: "Не көрсету керек", ru: "Что показать")
+    static let result = Labels(en: "Result", kk: "Нәтиже", ru: "Результат")
+    private static let everything = Labels(en: "All records", kk: "Барлық жазбалар", ru: "Все сведения")
+    private static let wantedStatus = Labels(
+        en: "Only whether wanted (quick check)", kk: "Тек іздеуде екені (жылдам тексеру)",
+        ru: "Только розыск (быстрая проверка)")
     static let fullName = Labels(en: "Name", kk: "Аты-жөні", ru: "Имя")
 }
