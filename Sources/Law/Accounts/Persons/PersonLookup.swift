@@ -258,7 +258,7 @@ package struct PersonLookup<Source: SearchSource> {
 
     /// True if a card has the IIN of the question with another first name. The number can then be borrowed or
     /// mistyped, so it excludes nobody.
-    private mutating func isNumberDoubted(in sought: SoughtPerson) throws -> Bool {
+    package mutating func isNumberDoubted(in sought: SoughtPerson) throws -> Bool {
         guard let number = sought.said.number else { return false }
         return try bearers(of: [SearchKeySet([.number(number)])]).contains { subject in
             guard let card = try source.subject(subject), try source.lead(from: subject) != nil else { return false }
