@@ -73,7 +73,7 @@ extension ProcessTests {
             .enabled(if: LongRun.isWanted, LongRun.reason),
             arguments: [
                 "registration", "single", "catchup", "person", "accounts", "offline", "rebuild", "derive", "merge",
-                "many", "centre", "destroy", "starts",
+                "many", "centre", "wanted", "destroy", "starts",
             ])
         func eachOtherCaseRunsToItsEnd(name: String) throws {
             let run = try Program.run(["bench", name, "--count", "200"], seconds: 600)

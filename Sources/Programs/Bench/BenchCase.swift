@@ -3,7 +3,7 @@ package enum BenchCase: String, CaseIterable, Sendable {
     case registration, single, partner
     case catchup, person, report, accounts
     case offline, rebuild, derive, merge
-    case law, many, centre, destroy, starts, large
+    case law, many, centre, wanted, destroy, starts, large
     case peers, years, stored
 
     /// Cases that run if none is named. `peers` needs other stores, which few machines have. `years` takes hours, and
@@ -37,6 +37,8 @@ struct BenchSizes {
     var each: Int
     /// Checks of each kind in each round of the case `centre`.
     var commits: Int
+    /// Wanted notices in the case `wanted`.
+    var notices: Int
     /// Persons whose data are destroyed in the case `destroy`, and other documents at the centre.
     var destroyed: Int
     var beside: Int
@@ -52,12 +54,13 @@ struct BenchSizes {
     static let small = BenchSizes(
         registration: 100_000, single: 10_000, catchup: 40_000, nation: 70_000, facts: 500_000, accounts: 70_000,
         offline: 60_000,
-        rebuild: 20_000, merge: 50_000, corrections: 10_000, each: 2_000, commits: 5_000,
+        rebuild: 20_000, merge: 50_000, corrections: 10_000, each: 2_000, commits: 5_000, notices: 10_000,
         destroyed: 2_000, beside: 20_000, peers: 20_000, starts: 1_000_000, large: 500_000, years: 100_000)
     static let full = BenchSizes(
         registration: 1_000_000, single: 50_000, catchup: 200_000, nation: 500_000, facts: 5_000_000,
         accounts: 1_000_000,
         offline: 1_000_000, rebuild: 200_000, merge: 1_000_000, corrections: 100_000, each: 20_000, commits: 50_000,
+        notices: 100_000,
         destroyed: 20_000, beside: 1_000_000, peers: 100_000, starts: 10_000_000, large: 5_000_000, years: 100_000)
 
     static func of(_ cases: Set<BenchCase>, count: Int?, isFull: Bool) -> BenchSizes {
@@ -77,6 +80,7 @@ struct BenchSizes {
         }
         if cases.contains(.many) { sizes.each = count }
         if cases.contains(.centre) { sizes.commits = count }
+        if cases.contains(.wanted) { sizes.notices = count }
         if cases.contains(.destroy) { (sizes.destroyed, sizes.beside) = (count, 10 * count) }
         if !cases.isDisjoint(with: [.peers, .partner]) { sizes.peers = count }
         if cases.contains(.starts) { sizes.starts = count }

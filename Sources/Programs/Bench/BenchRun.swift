@@ -83,6 +83,9 @@ package struct BenchRun {
         if cases.contains(.centre) {
             figures += try await onStage { try await CentreBench(stage: $0, sizes: sizes).run() }
         }
+        if cases.contains(.wanted) {
+            figures += try await onStage { try await WantedBench(stage: $0, sizes: sizes).run() }
+        }
         if cases.contains(.destroy) {
             figures += try await onStage { try await DestroyBench(stage: $0, sizes: sizes).run() }
         }

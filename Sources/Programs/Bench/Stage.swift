@@ -444,13 +444,10 @@ final class StageNode: Sendable {
 
     /// Returns the user and system time of the process so far.
     func processorSeconds() throws -> Double {
-        guard let id = process.withLock({ $0?.processIdentifier }),
-            let text = try? String(contentsOfFile: "/proc/\(id)/stat", encoding: .utf8)
-        else { throw Failure("\(name) does not run.") }
-        // The name of the program stands in brackets, and can contain spaces.
-        let fields = text.split(separator: ")").last?.split(separator: " ") ?? []
-        let ticks = fields.dropFirst(11).prefix(2).compactMap { Double($0) }.reduce(0, +)
-        return ticks / Double(sysconf(Int32(_SC_CLK_TCK)))
+        guard let id = process.withLock({ $0?.processIdentifier }), let seconds = ProcessorTime.of(id) else {
+            throw Failure("\(name) does not run.")
+        }
+        return seconds
     }
 
     /// Returns the resident memory in MB: the peak and the current value.

@@ -25,6 +25,7 @@ struct BenchCommand: Command {
               law            catalogue loaded, documents checked, a card compared with 50,000; without a node
               many           twenty territories reconnect at once, each with a backlog
               centre         wanted checks with three voters and twenty territories; against etcd, if installed
+              wanted         CPU time and memory of checks among --count notices; against PostgreSQL, if installed
               destroy        personal data destroyed at a centre of three, while a territory registers documents
               starts         centre start-up and person queries, with the search index of a million cards
               large          a backlog at a large centre and at an empty one; admin operations during a backlog; new \
