@@ -34,8 +34,8 @@ extension ProcessTests {
             try rows.joined(separator: "\n").write(toFile: file, atomically: false, encoding: .utf8)
             let check = ["person", "find", "--file", file, "--basis", "list 8", "--purpose", "check"]
             let staff = try cluster.centre.run(check + ["--json"])
-            #expect(staff.lines.map { $0["wanted"]["state"].text } == ["no_open_search", nil, "wanted", "wanted"])
-            #expect(staff.status == 1 && staff.lines.map { $0["error"].exists } == [false, true, false, true])
+            #expect(try staff.lines.map { $0["wanted"]["state"].text } == ["no_open_search", nil, "wanted", "wanted"])
+            #expect(try staff.lines.map { $0["error"].exists } == [false, true, false, true] && staff.status == 1)
             let text = try cluster.centre.run(check).output
             #expect(text.hasPrefix("Әбдірахманов Қайрат, 07.07.1985 (line 4): WANTED"), "\(text)")
             #expect(text.contains("Columns not compared: «Телефон»"), "\(text)")
