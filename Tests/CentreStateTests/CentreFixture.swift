@@ -27,6 +27,7 @@ final class CentreFixture {
     private var preparer: CentrePreparer
     private var next: UInt64 = 1
     private var mirror = FeedMirror()
+    private var watchOracle = WatchOracle()
     private var ownStamp = Stamp(milliseconds: CentreFixture.noon)
     var leaderMilliseconds = CentreFixture.noon + 60_000
     /// False if territories that are seated from now on write the numbers of cases and acts in clear.
@@ -151,6 +152,7 @@ final class CentreFixture {
         try database.execute("BEGIN IMMEDIATE; \(sql); COMMIT")
         try database.close()
         forgetOpenCounts()
+        forgetWatchList()
     }
 
     /// Files of the node, including those of its Raft log.
@@ -182,6 +184,7 @@ final class CentreFixture {
         compareDocumentCount()
         // A rewound store has no facts until its persons are derived.
         if FeedMirror.followsFixtures, !hasLostPersons { try mirror.follow(store) }
+        if FeedMirror.followsFixtures || WatchOracle.followsFixtures { try watchOracle.compare(store) }
         return applied
     }
 

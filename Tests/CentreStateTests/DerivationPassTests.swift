@@ -11,7 +11,7 @@ import Wire
 @testable import CentreState
 
 /// Tests that checks wait for the search registers, and for nothing else.
-struct DerivationPassTests {
+@Suite(FollowedByWatchList()) struct DerivationPassTests {
     private static let wanted = StatedPerson("Бөкенов Досым Серікұлы", birth: "1985-07-07", iin: "850707100017")
     private static let found = StatedPerson("Омарова Асел", birth: "1952-03-14", iin: "520314100012")
 

@@ -7,7 +7,7 @@ import Testing
 import Wire
 
 /// An entry ends only if a fact of the end card identifies its record.
-struct EndEvidenceTests {
+@Suite(FollowedByWatchList()) struct EndEvidenceTests {
     private static let man = StatedPerson("Ахметов Ержан", birth: "1980-01-01", iin: "800101300011")
     private static let accomplice = StatedPerson("Ким Олег", birth: "1991-05-17")
 

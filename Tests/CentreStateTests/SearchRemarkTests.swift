@@ -8,7 +8,7 @@ import Testing
 import Wire
 
 /// Tests of what stands beside "wanted" when the reason for a search is gone.
-struct SearchRemarkTests {
+@Suite(FollowedByWatchList()) struct SearchRemarkTests {
     private let fixture: CentreFixture
     private let almaty: TestTerritory
 

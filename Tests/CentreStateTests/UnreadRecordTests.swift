@@ -1,5 +1,4 @@
 import Accounts
-import CentreState
 import Law
 import Records
 import Roles
@@ -11,6 +10,8 @@ import TerritoryShard
 import Testing
 import Vault
 import Wire
+
+@testable import CentreState
 
 /// Opens blocks as `MirrorOpening` does, except those of the slots whose keys a test has taken away.
 private final class PartialKeys: BlockDecryptor {
@@ -85,6 +86,18 @@ struct UnreadRecordTests {
         #expect(try fixture.rows("SELECT 1 FROM account WHERE type = '3'").count == 1)
         #expect(try fixture.store.check.accounts().differences == [])
         #expect(try fixture.store.unread.census().persons == 1)
+    }
+
+    @Test func theWatchListCountsANoticeThatDoesNotOpenAndReadsItAgain() throws {
+        try Self.searchBegins(at: almaty, in: fixture)
+        keys.lack([1])
+        let watch = fixture.store.watch
+        #expect(try watch.read { $0.persons.map(\.numbers) } == [[]])
+        #expect(watch.unreadCards == 1)
+        keys.lack([])
+        try watch.retryUnread()
+        #expect(try watch.read { $0.persons.map(\.numbers) } == [[Self.iin]])
+        #expect(watch.unreadCards == 0)
     }
 
     @Test func anEditionMakesTheCentreReadTheCardsAgain() throws {

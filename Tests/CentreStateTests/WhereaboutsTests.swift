@@ -7,7 +7,7 @@ import Testing
 import Wire
 
 /// Life stories of sought persons about whom other cards tell where they are. The fixture's day is 2026-03-03.
-struct WhereaboutsTests {
+@Suite(FollowedByWatchList()) struct WhereaboutsTests {
     private static let man = StatedPerson("Бөкенов Досым", birth: "1985-07-07", iin: "850707100017")
     private static let wanted: [StoryCard] = [.suspect("P1", man), .search("W1", man)]
     private static let alimony = StoryCard(

@@ -115,6 +115,7 @@ extension ProcessTests {
             #expect(acknowledged.count == 1_500)
             #expect(Set(confirmed.map(\.provisional)) == Set(acknowledged))
             #expect(confirmed.count == acknowledged.count && Set(confirmed.map(\.number)).count == confirmed.count)
+            try Self.expectWantedChecks(ofNoticesIn: file, at: leader)
             try killed.start()
             try group.settle()
             #expect(Set(try group.digests()).count == 1)
@@ -178,6 +179,8 @@ extension ProcessTests {
                 seed += 1
                 _ = try seat.register(try group.cluster.generate("KZ-75", count: 20, seed: seed))
             }
+            let notices = try group.cluster.generate("KZ-75", count: 12, seed: 15, kind: "WN-1")
+            _ = try seat.register(notices)
             // A node keeps the log of its last few cuts, in case it becomes the leader. This causes more cuts than
             // that.
             for seed in 3...14 {
@@ -187,6 +190,11 @@ extension ProcessTests {
             try away.start()
             try group.settle()
             #expect(away.log.contains("replaces the store of this node"))
+            try untilTrue("the node with the copy leads") {
+                _ = try group.leader().run(["centre", "member", "transfer", away.name])
+                return try group.leader() === away
+            }
+            try Self.expectWantedChecks(ofNoticesIn: notices, at: away)
 
             let gone = try #require(group.nodes.first { (try? group.leader().name) != $0.name })
             let check = try group.leader().run(["cluster", "check", "--node", gone.name])
@@ -218,6 +226,22 @@ extension ProcessTests {
             try away.start()
             let safe = try waiting.finish()
             #expect(safe.status == 0, "\(safe)")
+        }
+
+        /// Checks the persons of some notices. The watch list must have the open searches that the registers have.
+        private static func expectWantedChecks(ofNoticesIn file: String, at leader: Seat) throws {
+            let cards = try TestFile.lines(file).map { try Reading($0) }
+            let numbers = cards.filter { $0["form_code"].text == "WN-1" }.compactMap { $0["person"]["iin"].text }
+            var found = 0
+            for iin in numbers where found < 3 {
+                let find = ["person", "find", "--iin", iin, "--basis", "case 75-1", "--purpose", "check", "--json"]
+                let entries = try leader.run(find).json["subjects"].list.flatMap { $0["accounts"].list }
+                let open = Set(entries.filter { $0["state"].text == "WANTED" }.compactMap { $0["number"].text })
+                let searches = try leader.run(find + ["--wanted"]).json["wanted"]["searches"].list
+                #expect(open.isSubset(of: searches.compactMap { $0["entry"]["number"].text }), "\(iin)")
+                found += open.count
+            }
+            #expect(found > 0)
         }
 
         static func cutOften(_ seat: Seat) throws {
