@@ -110,6 +110,37 @@ struct PersonCase: CustomStringConvertible {
             "18 people with a number that is none", "A B C D E F G H I J K L M N O P Q R",
             list: crowd(papers: ["1234567"])),
         PersonCase(
+            "no number; one name in three alphabets", "ABC", PartyIdentity("Қасенов Марат Болатұлы 1880-05-07"),
+            PartyIdentity("Касенов Марат Болатович 1880-05-07"), PartyIdentity("Kasenov Marat Bolatovich 1880-05-07")),
+        PersonCase(
+            "two surnames with one wide key", "A B?", PartyIdentity("Касенов Марат Болатұлы 1880-05-07", iin: one),
+            PartyIdentity("Хасенов Марат Болатұлы 1880-05-07")),
+        PersonCase(
+            "the same without any number", "A B?", PartyIdentity("Касенов Марат Болатұлы 1880-05-07"),
+            PartyIdentity("Хасенов Марат Болатұлы 1880-05-07")),
+        PersonCase(
+            "the same with one number", "AB", PartyIdentity("Касенов Марат Болатұлы 1880-05-07", iin: one),
+            PartyIdentity("Хасенов Марат Болатұлы 1880-05-07", iin: one)),
+        PersonCase(
+            "no number; one wrong letter in the father's name", "A B?", PartyIdentity(ali),
+            PartyIdentity("Дәуренов Алан Бекзадұлы 1880-05-07")),
+        PersonCase(
+            "the sons of two fathers, and a card that names no father", "A B C", PartyIdentity(ali),
+            PartyIdentity("Дәуренов Алан Серікұлы 1880-05-07"), PartyIdentity("Дәуренов Алан - 1880-05-07")),
+        PersonCase(
+            "one passport, written in two ways, once without its state", "AB",
+            guest("Каримов Али - 1880-05-07", "серия 45 09 № 118822", "RU"),
+            PartyIdentity("Каримов Али - 1882-03-04", papers: ["4509118822"])),
+        PersonCase(
+            "one name, two birth dates, and one number in two states", "A B",
+            guest("Каримов Али - 1880-05-07", "AB4417305", "UZ"), guest("Каримов Али - 1882-03-04", "AB4417305", "TJ")),
+        PersonCase(
+            "the same with a filler", "A B", guest("Каримов Али - 1880-05-07", "123456789", "UZ"),
+            guest("Каримов Али - 1882-03-04", "123456789", "UZ")),
+        PersonCase(
+            "one name and birthday, and a passport with and without its series", "AB",
+            guest("Каримов Али - 1880-05-07", "AB4417305", "UZ"), guest("Каримов Али - 1880-05-07", "4417305", "UZ")),
+        PersonCase(
             "a brother's passport", "A B?", PartyIdentity("Каримов Али - 1880-05-07", papers: ["A1000001"]),
             PartyIdentity("Каримов Тимур - 1882-03-04", papers: ["A1000001"])),
         PersonCase(
@@ -127,7 +158,7 @@ struct PersonCase: CustomStringConvertible {
             PartyIdentity("Нет Б/н Неизвестно 1880-05-07", iin: "000000000000", papers: ["б/н"]),
             PartyIdentity("нет б/н неизвестно 1880-05-07", iin: "000000000000", papers: ["б/н", "000000"])),
         PersonCase(
-            "a joint surname and one of its halves", "AB",
+            "a joint surname and one of its halves", "A B?",
             PartyIdentity("Сәдуақасова-Ким Жанель Маратқызы 1880-05-07", country: "KZ"),
             PartyIdentity("Ким Жанель Маратовна 1880-05-07")),
         PersonCase(

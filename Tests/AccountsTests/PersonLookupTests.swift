@@ -49,14 +49,21 @@ struct PersonLookupTests {
     }
 
     @Test(arguments: [
-        ("Petrova Julia", "Петрова Юлия"), ("Петрова Юлия", "Petrova Julia"), ("Jakovlev Oleg", "Яковлев Олег"),
-        ("Petrova Jelena", "Петрова Елена"), ("Omarova Janel", "Омарова Жанель"),
+        ("N12345870", "№ 12345870", "UZ", true), ("серия 45 09 № 118822", "45 09 118822", "UZ", true),
+        ("123456789", "123456789", "UZ", false), ("AB 4417305", "AB4417305", "RO", false),
     ])
-    func twoNamesFindAWantedPersonByEitherReadingOfALatinJ(query: String, notice: String) throws {
-        let register = try SearchedRegister(
-            [notice, "Петрова Анна"].map { (PartyIdentity($0 + " - 1880-05-07"), true) })
-        let found = try register.persons(for: PartyIdentity(query + " - -")).all
-        #expect(found.filter(\.isUrgent).map(\.number) == [register.subjects[0]])
+    func equalDigitsFindANoticeButAFillerOrAnotherStateShowsNoStranger(
+        paper: String, asked: String, country: String, showsStranger: Bool
+    ) throws {
+        let notice = PartyIdentity("Каримов Али - 1880-05-07", papers: [paper], country: "UZ")
+        let register = try SearchedRegister([(notice, true)])
+        func isShown(_ question: PartyIdentity) throws -> Bool {
+            try register.persons(for: question).all.contains { $0.isUrgent }
+        }
+        #expect(try isShown(PartyIdentity("", papers: [asked])))
+        #expect(
+            try isShown(PartyIdentity("Popescu Vasile - 1893-11-21", papers: [asked], country: country))
+                == showsStranger)
     }
 
     @Test func twoWordsWithTheSameSoundListNobodyWhoHasOnlyOneOfThem() throws {

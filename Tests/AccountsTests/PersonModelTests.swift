@@ -20,7 +20,7 @@ import Testing
             words[place] == "-" ? [] : words[place].split(separator: ",").map(String.init)
         }
         var party = PartyIdentity(
-            "", iin: list(0).first, papers: list(4).map { "77" + $0 + "123" }, sex: list(1).first, death: list(9).first,
+            "", iin: list(0).first, papers: list(4), sex: list(1).first, death: list(9).first,
             isUnproven: !list(11).isEmpty)
         (party.citizenship, party.birthCountry) = (list(2).first, list(3).first)
         let (surnames, names, fathers) = (list(5), list(6), list(7))

@@ -48,15 +48,18 @@ final class PersonRegister: SubjectSource {
     // MARK: Changes
 
     /// - Parameter owner: names the card or the act to which the subject belongs; nil if the card's facts decide.
+    /// - Parameter stored: the statement as the store has it, if that differs from the card's.
     @discardableResult
-    func add(_ party: PartyIdentity, event: Day? = nil, owner: String? = nil) throws -> SubjectNumber {
+    func add(_ party: PartyIdentity, event: Day? = nil, owner: String? = nil, stored: StatedIdentity? = nil) throws
+        -> SubjectNumber
+    {
         let facts = PersonFacts(party)!
+        var said = stored ?? StatedIdentity(facts, hash: Self.hash)
         let own = owner ?? (facts.areEnough ? "" : "card \(entries.count)")
-        let core = facts.core(of: Array(own.utf8))
+        let core = facts.core(of: Array(own.utf8)) + said.narrowKeys
         let number = cores[core] ?? SubjectNumber(UInt64(entries.count))
         if cores[core] == nil {
             cores[core] = number
-            var said = StatedIdentity(facts, hash: Self.hash)
             said.isOfAnother = owner?.hasPrefix("act") ?? false
             entries.append(Entry(said: said))
             for tie in Set(said.ties) { index[tie, default: []].append(number) }

@@ -191,7 +191,30 @@ import Testing
         #expect(register.all == [[owner, question]])
     }
 
+    /// The fingerprints of a destroyed person cannot get narrow keys.
+    @Test func aStatementWithoutNarrowKeysIsComparedByItsWideKeys() throws {
+        let party = PartyIdentity("Касенов Марат Болатұлы 1880-05-07")
+        let bytes = StatedIdentity(try #require(PersonFacts(party)), hash: PersonRegister.hash).bytes(
+            hash: PersonRegister.hash)
+        // Version 1 ends before the empty list of digits and the three lists with one narrow key.
+        let former = try StatedIdentity(bytes: [1] + bytes.dropFirst().dropLast(16), hash: PersonRegister.hash)
+        let destroyed = try register.add(party, stored: former)
+        let late = try register.add(party)
+        #expect(register.all == [[destroyed, late]])
+        let other = try register.add(PartyIdentity("Хасенов Марат Болатұлы 1880-05-07"))
+        #expect(!register.person(of: other).contains(late))
+    }
+
     // MARK: Comparing
+
+    @Test func equalWideKeysAreOnlySimilar() {
+        let card = PartyIdentity("Касенов Марат Болатұлы 1880-05-07", papers: ["N12345870"])
+        let other = PersonComparison(
+            [PartyIdentity("Хасенов Марат Болатович 1880-05-07", papers: ["12345870"])], [card])
+        #expect(other.similar == [.paper, .surname] && other.same == [.name, .patronymic, .birth] && !other.isCertain)
+        #expect(PersonComparison([PartyIdentity("Kasenov Marat - 1880-05-07")], [card]).isCertain)
+        #expect(!PersonComparison([PartyIdentity("Касенов Марат Боладұлы 1880-05-07")], [card]).isCertain)
+    }
 
     @Test func aComparisonNamesWhatAgreesAndWhatDiffers() throws {
         let (own, other) = (

@@ -33,7 +33,7 @@ import Testing
         for said in try examples() { #expect(try Self.read(bytes(said)) == said) }
         let usual = try said(
             PartyIdentity(Self.ali, iin: "800507100014", papers: ["039911225"], sex: "M", country: "KZ"))
-        #expect(bytes(usual).count < 130)
+        #expect(bytes(usual).count < 155)
         var dead = [PartyIdentity(Self.ali, death: "1925-03-01"), PartyIdentity("Ким Олег Иванович 1880-05-07")]
         dead[1].deathDay = dead[0].deathDay
         let months = try dead.map { try bytes(said($0)).suffix(2) }
@@ -47,7 +47,7 @@ import Testing
                 #expect(throws: StatedIdentity.Damage.malformed) { try Self.read(Array(bytes[..<length])) }
             }
             #expect(throws: StatedIdentity.Damage.malformed) { try Self.read(bytes + [0]) }
-            #expect(throws: StatedIdentity.Damage.otherVersion(2)) { try Self.read([2] + bytes.dropFirst()) }
+            #expect(throws: StatedIdentity.Damage.otherVersion(3)) { try Self.read([3] + bytes.dropFirst()) }
             // No other damage stops the program.
             for place in bytes.indices.dropFirst() {
                 var other = bytes
@@ -73,10 +73,14 @@ import Testing
     }
 
     @Test func cardsThatSayTheSameHaveOneCore() throws {
-        func core(_ party: PartyIdentity) throws -> [UInt8] { try #require(PersonFacts(party)).core() }
+        func core(_ party: PartyIdentity) throws -> [UInt8] {
+            try #require(PersonFacts(party)).core() + said(party).narrowKeys
+        }
         let own = try core(PartyIdentity(Self.ali, iin: "800507100014"))
         #expect(try own == core(PartyIdentity("Daurenov Alan Bekzatovich 1880-05-07", iin: "800507100014")))
         #expect(try own != core(PartyIdentity(Self.ali)))
+        #expect(
+            try core(PartyIdentity("Касенов Алан - 1880-05-07")) != core(PartyIdentity("Хасенов Алан - 1880-05-07")))
         #expect(try own != core(PartyIdentity(Self.ali, iin: "800507100014", sex: "M")))
         #expect(PersonFacts(PartyIdentity(slot: 1, isEntity: true)) == nil)
     }
@@ -84,7 +88,7 @@ import Testing
     /// Stores keep a hash of these bytes for ever.
     @Test func theBytesOfACoreNeverChange() throws {
         var facts = try #require(PersonFacts(PartyIdentity(Self.ali)))
-        facts.papers = ["A123", "B456"]
+        facts.writtenPapers = ["A123", "B456"]
         facts.surnames = ["OMARUV"]
         facts.names = ["ALI"]
         facts.nameParts = []

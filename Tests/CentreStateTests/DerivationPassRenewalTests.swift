@@ -5,6 +5,7 @@ import Roles
 import Storage
 import StoreBase
 import Testing
+import Vault
 import Wire
 
 @testable import CentreState
@@ -93,6 +94,47 @@ struct DerivationPassRenewalTests {
         #expect(try present != former && fixture.store.personalData.blocks(of: [present]).map(\.number) == [1])
         try centre.send(.suspect("L", Self.full, in: "10-2"))
         #expect(try fixture.store.personalData.lateCards().map(\.matter) == [1])
+    }
+
+    @Test func twoNamesWithOneWideKeyGetTwoSubjectsAndBothKeepTheRestriction() throws {
+        let (wanted, other) = (StatedPerson("Хасенов Марат Болатұлы"), StatedPerson("Касенов Марат Болатұлы"))
+        let centre = try StoryCentre(.asWritten, [.search("W", wanted), .suspect("S", other, in: "10-2")])
+        let fixture = centre.fixture
+        let (own, second) = (try fixture.subject(of: "W"), try fixture.subject(of: "S"))
+        let stated = try fixture.store.file.read { connection in
+            let core = try connection.row("SELECT core FROM subject WHERE number = ?", Int64(own.number)) {
+                $0.bytes(0)
+            }
+            return (
+                core: core.flatMap { Token($0) }, said: try SearchRows(fixture.store, connection).statement(of: own)
+            )
+        }
+        let blind = fixture.store.blind
+        let wide = try #require(
+            StatedSubject(core: try #require(stated.core), said: stated.said, blind).wideCore(blind))
+        // Version 1 ends before the empty list of digits and the three lists with one narrow key.
+        let facts = [1] + (try #require(stated.said)).bytes(hash: blind.short).dropFirst().dropLast(16)
+        func blob(_ bytes: [UInt8]) -> String {
+            "x'" + bytes.map { String(256 + Int($0), radix: 16).suffix(2) }.joined() + "'"
+        }
+        try upgrade(
+            fixture,
+            changing: """
+                UPDATE subject SET core = \(blob(wide.bytes)) WHERE number = \(own.number);
+                UPDATE said SET facts = \(blob(facts)) WHERE subject = \(own.number);
+                UPDATE party SET subject = \(own.number); UPDATE link SET subject = \(own.number); DELETE FROM question;
+                UPDATE subject SET core = randomblob(16) WHERE number = \(second.number);
+                INSERT INTO restricted_person(subject, matter) VALUES(\(own.number), 1)
+                """)
+        try finish(fixture)
+        let subjects = [try fixture.subject(of: "W"), try fixture.subject(of: "S")]
+        #expect(try subjects.contains(own) && !areOnePerson("W", "S", fixture))
+        #expect(try centre.pairs().contains("V110"))
+        #expect(try fixture.rows("SELECT subject FROM restricted_person").count == 2)
+        let born = try fixture.store.file.read {
+            try SearchRows(fixture.store, $0).subjects(bornOn: Day(year: 1880, month: 5, day: 7), limit: 9)
+        }
+        #expect(Set(born).isSuperset(of: subjects))
     }
 
     @Test func subjectsAreGroupedAgainAlthoughNoStatementHasChanged() throws {

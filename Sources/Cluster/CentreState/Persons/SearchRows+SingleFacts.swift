@@ -1,5 +1,6 @@
 import Accounts
 import Law
+import Vault
 
 /// Subjects with one fact, whatever their names. `lead(from:)` tells whether a card still states such a subject.
 extension SearchRows {
