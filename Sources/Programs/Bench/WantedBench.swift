@@ -66,10 +66,11 @@ struct WantedBench {
         BenchRun.showStep("wanted: a centre with \(sizes.notices) notices")
         let centre = try stage.centre()
         let territory = try stage.territory("KZ-75", of: centre)
+        let kind = try Self.noticeKind()
         let otherCount = min(sizes.notices, Self.mostOtherCards)
         let files = [
             (path: try stage.documents("KZ-75", count: otherCount, seed: 71), count: otherCount),
-            (path: try stage.documents("KZ-75", kind: "WN-1", count: sizes.notices, seed: 72), count: sizes.notices),
+            (path: try stage.documents("KZ-75", kind: kind, count: sizes.notices, seed: 72), count: sizes.notices),
         ]
         var persons = try AskedPersons(notices: files[1].path, otherCards: files[0].path)
         var starts: [(seconds: Double, megabytes: Double)] = []
@@ -91,6 +92,15 @@ struct WantedBench {
                 (starts[1].megabytes - starts[0].megabytes) * 1_000_000 / Double(sizes.notices), "bytes",
                 goal: sizes.notices >= Self.noticesOfMemoryGoal ? .atMost(1_500) : nil),
         ]
+    }
+
+    /// Returns the code of the card kind that opens a search for a wanted person.
+    private static func noticeKind() throws -> String {
+        let kind = try Catalogue.embedded().newest.kinds.first { kind in
+            ["wanted_ground", "measure"].allSatisfy { kind.field(path: $0) != nil }
+        }
+        guard let kind else { throw Failure("The built-in law has no wanted notice.") }
+        return kind.code
     }
 
     /// Restarts the centre.
