@@ -33,7 +33,8 @@ struct ManualRightsTests {
         return switch seen {
         case "of the territory": grant.reach == .territory
         case "all, with a basis": needsBasis
-        case "those searched for": needsBasis && (grant.reach == .found || operation == .findPersons)
+        case "those searched for":
+            needsBasis && (grant.reach == .found || [.findPersons, .checkWanted, .checkWantedList].contains(operation))
         case "none": grant.reach == .decided
         default: false
         }

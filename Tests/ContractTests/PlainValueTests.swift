@@ -112,6 +112,8 @@ private struct Example {
         if let word = words[name] { return word }
         if case .string(let reference)? = schema["$ref"] {
             let type = String(reference.split(separator: "/").last ?? "")
+            // The members of a problem depend on each other.
+            if type == ProblemAnswer.schema.name { return ProblemAnswer.invalid("Wrong.", field: "iin").json }
             var inner = self
             if type == WantedAnswer.schema.name {
                 inner.words["state"] = .string("ask_first")

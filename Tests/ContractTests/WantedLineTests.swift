@@ -29,8 +29,17 @@ struct WantedLineTests {
         return person
     }
 
+    /// Returns the answer of a centre whose watch list has hit all persons with an open search.
     private static func answer(_ subjects: [SubjectAnswer]) -> PersonFindAnswer {
-        PersonFindAnswer(freshness: [], subjects: subjects)
+        let searches = subjects.flatMap { person in
+            person.accounts.filter(\.isOpenSearch).map {
+                WantedAnswer.Search($0, of: person.subject, isMeant: person.isCertain)
+            }
+                + person.perhaps.flatMap { other in
+                    other.accounts.map { WantedAnswer.Search($0, of: other.subject, isMeant: false) }
+                }
+        }
+        return PersonFindAnswer(freshness: [], subjects: subjects).answering(WantedAnswer(searches: searches))
     }
 
     private static func lines(
@@ -45,7 +54,7 @@ struct WantedLineTests {
         var ended = SubjectAnswer.Account(type: "1", number: "1/2020/00000003", state: "SPENT")
         ended.ended = "2024-01-01"
         let debt = SubjectAnswer.Account(type: "14", number: "14/2026/00000004", state: "OWES")
-        let answer = Self.answer([Self.person([ended, debt, Self.search()])]).answeringFirst()
+        let answer = Self.answer([Self.person([ended, debt, Self.search()])])
         let lines = try Table.$screenWidth.withValue(80) { try Self.lines(answer, language) }
         let head = Labels(en: "WANTED: DETAIN", kk: "ІЗДЕУДЕ: ҰСТАУ", ru: "В РОЗЫСКЕ: ЗАДЕРЖАТЬ")[language]
         #expect(lines[0].hasPrefix(head) && lines[0].contains("20.10.2025"), "\(lines)")
@@ -77,7 +86,7 @@ struct WantedLineTests {
             ([Self.person([Self.search(), ended])], "WANTED: DETAIN · since"),
         ]
         for (subjects, start) in cases {
-            let answer = Self.answer(subjects).answeringFirst()
+            let answer = Self.answer(subjects)
             let (line, isArmed) = (try Self.lines(answer, language)[0], start.contains("ARMED"))
             #expect(line.contains(WantedWords.armed[language]) == isArmed && answer.wanted?.isArmed == isArmed)
             #expect(language != .en || line.hasPrefix(start), "\(line)")
@@ -110,45 +119,47 @@ struct WantedLineTests {
     }
 
     @Test func noOpenSearchIsNotSaidOfAnAnswerWithAGap() throws {
-        let changes: [(inout PersonFindAnswer) -> Void] = [
-            { $0.unreadRecords = 1 }, { $0.derivedPercent = 40 }, { $0.isCut = true }, { $0.isPartlyCompared = true },
-            { $0.subjects[0].isPartlyCompared = true }, { $0.subjects[0].searchesLeftOut = 2 },
-            { $0.searchesLeftOut = 3 },
-        ]
-        let whole = Self.answer([Self.person([])])
-        #expect(try Self.lines(whole)[0] == "Not wanted" && Self.lines(Self.answer([]))[0] == "Not wanted")
-        for change in changes {
-            var answer = whole
-            change(&answer)
-            let first = try Self.lines(answer)[0]
-            #expect(WantedAnswer(answer).state != .noOpenSearch && !first.contains("Not wanted"), "\(first)")
-        }
-        var late = whole
-        late.freshness = [FreshnessAnswer(territory: "KZ-62", frontier: 4, ageSeconds: 86_400)]
-        #expect(try Self.lines(late)[0] == "Not wanted · territories not heard from in the last hour: 1")
-    }
-
-    @Test func onlyThePassOfTheSearchRegistersIsAGap() throws {
+        let conflict = ConflictMark(record: "2026/00000007", kind: "WN-2", fields: ["outcome"], affectsWanted: true)
+        let refused = FreshnessAnswer(territory: "KZ-62", frontier: 4, ageSeconds: nil, refused: true)
+        let verdicts =
+            WantedAnswer.Gap.allCases.map { WantedAnswer(searches: [], gaps: [$0]) } + [
+                WantedAnswer(searches: [], leftOut: 2), WantedAnswer(searches: [], conflicts: [conflict]),
+                WantedAnswer(searches: [], freshness: [refused]), WantedAnswer(searches: [], needsName: true),
+            ]
         var answer = Self.answer([Self.person([])])
-        answer.derivedPercent = 40
-        #expect(WantedAnswer(answer).gaps == [.deriving])
-        answer.areSearchesDerived = true
-        let received = try PersonFindAnswer(json: answer.json)
-        #expect(WantedAnswer(received).state == .noOpenSearch && received.derivedPercent == 40)
+        #expect(try Self.lines(answer)[0] == "Not wanted" && Self.lines(Self.answer([]))[0] == "Not wanted")
+        for verdict in verdicts.map(Optional.some) + [nil] {
+            answer.wanted = verdict
+            let first = try Self.lines(answer)[0]
+            #expect(verdict?.state != .noOpenSearch && !first.contains("Not wanted"), "\(first)")
+        }
+        let late = FreshnessAnswer(territory: "KZ-62", frontier: 4, ageSeconds: 86_400)
+        answer.wanted = WantedAnswer(searches: [], freshness: [late])
+        #expect(try Self.lines(answer)[0] == "Not wanted · territories not heard from in the last hour: 1")
     }
 
-    @Test func aWantedPersonWhomTwoListsLackIsCountedOnce() {
-        var (one, other) = (Self.person([Self.search()]), Self.person([Self.search(53)]))
-        (one.searchesLeftOut, other.searchesLeftOut, other.subject) = (3, 3, "18")
-        var answer = Self.answer([one, other])
-        answer.searchesLeftOut = 3
-        #expect(answer.answeringFirst().wanted?.leftOut == 3)
+    @Test func aChosenPersonIsNotClearedWhileTheAnswerHasAGap() {
+        var (cut, crowded) = (Self.person([]), Self.person([]))
+        (cut.searchesLeftOut, crowded.isPartlyCompared) = (2, true)
+        var answer = Self.answer([Self.person([])])
+        #expect(WantedAnswer(answer, about: answer.subjects[0]).state == .noOpenSearch)
+        #expect([cut, crowded].map { WantedAnswer(answer, about: $0).state } == [.perhaps, .unknown])
+        answer.wanted = WantedAnswer(searches: [], gaps: [.deriving])
+        #expect(WantedAnswer(answer, about: answer.subjects[0]).gaps == [.deriving])
+    }
+
+    @Test func aHitByARemovedValueAsksFirstAndSaysWhy() throws {
+        let person = Self.person([Self.search()])
+        let search = WantedAnswer.Search(Self.search(), of: person.subject, isMeant: true, isByRemovedValue: true)
+        let answer = PersonFindAnswer(freshness: [], subjects: [person]).answering(WantedAnswer(searches: [search]))
+        #expect(try Self.lines(answer)[0].hasPrefix("WANTED, BUT ASK FIRST · a correction has removed these details"))
+        #expect(WantedAnswer(answer, about: person).state == .askFirst)
     }
 
     @Test func onlyARoleThatDecidesIsSentToTheCommandForIt() throws {
         var person = Self.person([])
         person.perhaps = [.init(subject: "18", facts: ComparedFacts(same: ["name"]), accounts: [Self.search()])]
-        let answer = Self.answer([person]).answeringFirst()
+        let answer = Self.answer([person])
         let lines = try Self.lines(answer)
         #expect(lines[0].hasPrefix("PERHAPS WANTED · Ким Олег") && lines[0].contains("call: Kostanay police"))
         #expect(!lines.contains { $0.contains("esep") })
@@ -159,7 +170,7 @@ struct WantedLineTests {
         var person = Self.person([])
         (person.isCertain, person.isApproximate) = (false, true)
         person.perhaps = [.init(subject: "18", facts: ComparedFacts(same: ["name"]), accounts: [Self.search()])]
-        let answer = Self.answer([person]).answeringFirst()
+        let answer = PersonFindAnswer(freshness: [], subjects: [person]).answering(WantedAnswer(searches: []))
         #expect(answer.wanted?.searches == [] && answer.wanted?.wantedNamesakes == 1)
         #expect(WantedAnswer(answer, about: person).state == .perhaps)
     }
@@ -174,7 +185,7 @@ struct WantedLineTests {
     @Test func aWantedPersonMovesToTheTopOfAListAndIsMarked() throws {
         var (clean, wanted) = (Self.person([]), Self.person([Self.search()]))
         (clean.isCertain, wanted.isCertain, wanted.subject) = (false, false, "18")
-        let answer = Self.answer([clean, wanted]).answeringFirst()
+        let answer = Self.answer([clean, wanted])
         #expect(answer.subjects.map(\.subject) == ["18", "17"] && answer.wanted?.state == .perhaps)
         #expect(try Self.lines(answer).count { $0.hasPrefix("[WANTED: DETAIN] Ким Олег") } == 1)
         #expect(try PersonFindAnswer(json: answer.json) == answer)

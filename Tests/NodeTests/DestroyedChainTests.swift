@@ -215,6 +215,7 @@ private struct Chain {
         if number.count == 12, UInt64(number) != nil {
             return [
                 (.findPersons, [:], [:], PersonFindRequest(iin: number, basis: "post 1", purpose: "check").bytes),
+                (.checkWanted, [:], [:], PersonFindRequest(iin: number, basis: "post 1", purpose: "check").bytes),
                 (.disclosePerson, [:], [:], DisclosureRequest(iin: number, basis: "claim 1", purpose: "check").bytes),
                 (.showJournal, [:], ["person": number], []), (.listPersonal, [:], [:], []),
                 plan { $0.iin = number }, plan { ($0.iin, $0.searchesAll) = (number, true) },

@@ -198,10 +198,13 @@ struct WantedStoryTests {
 
     @Test func wantedNamesakesWhomTheListCannotHoldAreCounted() async throws {
         let post = try await Checkpoint()
-        for place in 0..<13 { try await post.add("WN-1", Described(birth: Self.birth(place))) }
+        for place in 0..<13 {
+            try await post.add("WN-1", Described(birth: Self.birth(place)), ["armed": .bool(place == 12)])
+        }
         let answer = try await post.find(birth: nil)
         let wanted = try #require(answer.wanted)
         #expect(wanted.searches.count + Int(wanted.leftOut) == 13 && wanted.leftOut > 0)
+        #expect(wanted.isArmed && wanted.text?.contains("ARMED") == true, "the last one is armed")
         #expect(wanted.text?.contains("wanted persons who fit and are not shown: \(wanted.leftOut)") == true)
         try await post.nodes.close()
     }
@@ -276,6 +279,108 @@ struct WantedStoryTests {
         try await post.nodes.close()
     }
 
+    @Test func aListFindsOtherSpellingsAndAuditsEachRow() async throws {
+        let post = try await Checkpoint()
+        let names = [
+            ("Кузнецова", "Лариса", "KUZNETCOVA", "LARISA"), ("Wałęsa", "Łukasz", "Walesa", "Lukasz"),
+            ("Юрьева", "Юлия", "Jureva", "Julia"), ("Чжао", "Цзюань", "ZHAO", "JUAN"),
+        ]
+        var rows: [PersonFindRequest] = []
+        for (place, (surname, name, askedSurname, askedName)) in names.enumerated() {
+            try await post.add("WN-1", Described(surname: surname, name: name, birth: Self.birth(place)))
+            rows.append(.init(surname: askedSurname, name: askedName, birth: Self.birth(place), basis: "", purpose: ""))
+        }
+        rows.append(.init(iin: "850707100018", basis: "", purpose: ""))
+        rows.append(.init(surname: "Омаров", name: "Болат", birth: Self.birth(0), basis: "", purpose: ""))
+        let results = try await post.check(rows)
+        let found = results.prefix(4).map { $0.wanted?.searches.first?.entry.search?.name }
+        #expect(found == names.map { "\($0.0) \($0.1)" })
+        #expect(results[4].wanted == nil && results[4].refusal?.field == "iin")
+        #expect(results[5].wanted?.state == .noOpenSearch)
+        let audited = try await post.searchesInAuditLog()
+        let shown = results.compactMap { $0.wanted?.searches.map(\.subject) }
+        #expect(audited.count == 5 && Set(audited.map(\.subjects)) == Set(shown))
+        await #expect(throws: NodeError.self) { try await post.check([]) }
+
+        let full = try await post.find(
+            .init(surname: "KUZNETCOVA", name: "LARISA", birth: Self.birth(0), basis: "post 1", purpose: "check"))
+        #expect(full.subjects.first?.names == ["Кузнецова Лариса"] && full.subjects.first?.isSomebodyElse == false)
+        try await post.nodes.close()
+    }
+
+    @Test func aBareNumberDoesNotClearTheManOfANoticeWithoutOne() async throws {
+        let post = try await Checkpoint()
+        try await post.add("WN-1", Described(father: "Серікұлы"))
+        let bare = try #require(try await post.find(iin: Self.iin).wanted)
+        #expect(bare.state == .unknown && bare.needsName && bare.text?.contains("add the name") == true)
+        #expect(bare.searches.isEmpty && !bare.json.line.contains("Ахметов"))
+        let row = PersonFindRequest(
+            iin: Self.iin, surname: "Ахметов", name: "Ерлан", birth: "1985-07-07", basis: "", purpose: "")
+        #expect(try await post.check([row])[0].wanted?.state == .wanted)
+        // A fine tells the centre that the number belongs to somebody else.
+        try await post.add("AD-1", Described(iin: Self.iin, surname: "Омаров", name: "Болат", father: "Мұратұлы"))
+        #expect(try await post.find(iin: Self.iin).wanted?.state == .noOpenSearch)
+        try await post.nodes.close()
+    }
+
+    @Test func aVictimIsNotDetainedForASimilarSurname() async throws {
+        let post = try await Checkpoint()
+        try await post.add("AD-1", Described(iin: Self.iin, surname: "Касенов", father: "Серікұлы"))
+        try await post.add("WN-1", Described(surname: "Хасенов", father: "Серікұлы"))
+        let answer = try await post.find(iin: Self.iin)
+        let search = try #require(answer.wanted?.searches.first)
+        #expect(search.state == .perhaps && search.entry.tie?.facts.similar.contains("surname") == true)
+        #expect(
+            answer.subjects.map(\.iin) == [Self.iin] && answer.subjects[0].perhaps.map(\.subject) == [search.subject])
+        try await post.nodes.close()
+    }
+
+    @Test func aNoticeThatHasLostItsIdentifiersStillAsksFirst() async throws {
+        let post = try await Checkpoint()
+        try await post.add("WN-1", Self.citizen)
+        let number = try #require(try await post.find(iin: Self.iin).subjects.first?.records.first?.number)
+        let fields = JSONValue.members([
+            "person.identity_kind": .string("UNK"), "person.no_iin_reason": .string("UNKNOWN"), "person.iin": .null,
+            "person.surname": .null, "person.name": .null, "person.patronymic": .null,
+        ])
+        let body = CorrectionRequest(reason: "ERR", fields: fields).bytes
+        let call = ServiceCall(.correctRecord, names: ["number": number], body: body, caller: Caller(officer: "a"))
+        guard case .document(.registered, _) = try await post.nodes.service.handlers.answer(call) else {
+            throw BadPeerTests.Centre.Wrong()
+        }
+        let wanted = try #require(try await post.find(iin: Self.iin).wanted)
+        #expect(wanted.state == .askFirst && wanted.text?.contains("a correction has removed") == true, "\(wanted)")
+        try await post.nodes.close()
+    }
+
+    @Test func aDocumentIsFoundByItsDigits() async throws {
+        let post = try await Checkpoint()
+        try await post.add("WN-1", Described(document: "N12345870"))
+        let rows = ["N 12345870", "№ 12345870", "N12345871"].map {
+            PersonFindRequest(document: $0, basis: "", purpose: "")
+        }
+        #expect(try await post.check(rows).map(\.wanted?.state) == [.wanted, .perhaps, .noOpenSearch])
+        try await post.nodes.close()
+    }
+
+    @Test func aHitOpensNoCardAndTheFullAnswerOpensEachOnce() async throws {
+        let post = try await Checkpoint()
+        for _ in 0..<3 { try await post.add("AD-1", Self.citizen) }
+        try await post.add("WN-1", Self.citizen)
+        #expect(try await post.find(iin: Self.iin).wanted?.state == .wanted)
+        let (persons, caller) = (post.nodes.service.persons, Caller(officer: "officer:a"))
+        let (quick, full) = (OpenedCards(), OpenedCards())
+        try await OpenedCards.$current.withValue(quick) {
+            let verdict = try await persons.wantedChecks.check([.iin(Self.iin)], for: caller).results[0].get()
+            #expect(verdict.answer.state == .wanted)
+        }
+        try await OpenedCards.$current.withValue(full) {
+            _ = try await persons.findPersons(.iin(Self.iin), showsSearches: true, caller: caller)
+        }
+        #expect(quick.counts.decrypted == 0 && full.counts.decrypted == 4 && full.counts.reused > 0)
+        try await post.nodes.close()
+    }
+
     @Test func aManWhoseCaseHasEndedIsNotDetainedBeforeACall() async throws {
         let post = try await Checkpoint()
         try await post.add("CR-2", Self.citizen, ["case_no": Checkpoint.caseNumber])
@@ -294,6 +399,7 @@ struct WantedStoryTests {
     @Test func aManWhoWasCaughtIsNotStoppedAgain() async throws {
         let post = try await Checkpoint()
         let search = try await post.add("WN-1", Self.citizen)
+        #expect(try await post.find(iin: Self.iin).wanted?.state == .wanted)
         let ending: [String: JSONValue] = [
             "start_ref": .string(search), "region": .string("KZ-39"), "settlement": .integer(1_519_928),
             "sender_subject": .string("POL-KZ-39"),
@@ -301,6 +407,8 @@ struct WantedStoryTests {
         try await post.add("WN-2", nil, ending)
         let answer = try await post.find(iin: Self.iin)
         #expect(answer.wanted?.text == "Not wanted" && answer.subjects.first?.accounts.count == 1)
+        let descriptions = post.nodes.service.wantedMemory.descriptions
+        try await post.nodes.centre.until("the description is dropped") { descriptions.count == 0 }
         try await post.nodes.close()
     }
 }
@@ -313,6 +421,7 @@ private struct Described {
     var father: String?
     var birth = "1985-07-07"
     var region = "KZ-39"
+    var document: String?
 
     var json: JSONValue {
         let texts: [(String, String?)] = [
@@ -322,7 +431,9 @@ private struct Described {
         ]
         let place = JSONValue.members(["country": .string("KZ"), "region": .string(region)])
         let members = texts.compactMap { name, text in text.map { JSONValue.Member(name, .string($0)) } }
-        return .object(members + [.init("birth_place", place)])
+        let paper = document.map { JSONValue.members(["kind": .string("IDCARD"), "number": .string($0)]) }
+        let papers = paper.map { [JSONValue.Member("id_document", $0)] } ?? []
+        return .object(members + [.init("birth_place", place)] + papers)
     }
 }
 
@@ -375,10 +486,29 @@ private final class Checkpoint {
             PersonFindRequest(surname: "Ахметов", name: "Ерлан", birth: birth, basis: "post 1", purpose: "check"))
     }
 
-    private func find(_ request: PersonFindRequest) async throws -> PersonFindAnswer {
+    /// Returns the full answer, whose verdict must equal that of the wanted check.
+    func find(_ request: PersonFindRequest) async throws -> PersonFindAnswer {
         try await untilAccounted()
-        let call = ServiceCall(.findPersons, body: request.bytes, caller: officer)
-        return try PersonFindAnswer(json: await nodes.service.ask(call))
+        let full = try PersonFindAnswer(json: await ask(.findPersons, request.bytes))
+        let quick = try WantedCheckAnswer(json: await ask(.checkWanted, request.bytes)).wanted
+        #expect(quick.state == full.wanted?.state && quick.searches == full.wanted?.searches)
+        #expect(quick.gaps == full.wanted?.gaps && quick.leftOut == full.wanted?.leftOut)
+        return full
+    }
+
+    func check(_ rows: [PersonFindRequest]) async throws -> [WantedListAnswer.Row] {
+        try await untilAccounted()
+        let request = WantedListRequest(rows: rows.map { .init($0) }, basis: "post 1", purpose: "check")
+        return try WantedListAnswer(json: await ask(.checkWantedList, request.bytes)).rows
+    }
+
+    func searchesInAuditLog() async throws -> [JournalAnswer] {
+        let call = ServiceCall(.showJournal, query: ["action": "person.find"], caller: officer)
+        return try JournalAnswer.list(await nodes.service.ask(call))
+    }
+
+    private func ask(_ operation: Contract.Operation, _ body: [UInt8]) async throws -> JSONValue {
+        try await nodes.service.ask(ServiceCall(operation, body: body, caller: officer))
     }
 
     func compare(_ subjects: String) async throws -> [ConflictAnswer] {

@@ -1,7 +1,7 @@
 package import Law
 
 /// Words of the first line of an answer about a person, for commands, pages, letters and `/v1`.
-package struct WantedWords {
+package struct WantedWords: Sendable {
     /// Headline, such as "WANTED: DETAIN", and the facts behind it in the order of their urgency.
     package struct Line: Hashable, Sendable {
         package var head: String

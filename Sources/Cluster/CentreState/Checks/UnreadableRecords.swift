@@ -32,6 +32,9 @@ package struct UnreadableRecords {
         }
     }
 
+    /// True if a read of this node has failed to open a record. Otherwise only the log can change `count`.
+    package var isAnySeen: Bool { store.seenUnread.withLock { !$0.isEmpty } }
+
     /// Returns the least number of such records. Call this after the reads of an answer.
     package func count() throws(StorageError) -> Int {
         try store.file.read { try count(CentreReading(store: store, connection: $0)) }

@@ -172,15 +172,17 @@ package struct CentreSubjects {
         let reading = CentreReading(store: store, connection: connection)
         guard var record = try reading.record(anchor), let kind = record.kind(in: store.catalogue)
         else { return [] }
-        if !showsBlocked {
-            let blocked = try closures(of: anchor, reading).filter { $0.state == .blocked }.flatMap(\.parts)
-            record.hide(blocked, kind)
+        let blocked =
+            showsBlocked ? [] : try closures(of: anchor, reading).filter { $0.state == .blocked }.flatMap(\.parts)
+        if !showsBlocked { record.hide(blocked, kind) }
+        func merge() -> [PartyIdentity] {
+            // A full description would also derive tokens, facts and claims, which cost several times the merge.
+            guard var described = store.preparer(salts: AuthorSalts()).merge(record) else { return [] }
+            if let closure = record.documents.lazy.compactMap(\.closure).first { described.addClosedParties(closure) }
+            return described.kind.parties(in: described.values).filter { !described.closedSlots.contains($0.slot) }
         }
-        // A full description would also derive tokens, facts and claims, which cost several times the merge.
-        guard var described = store.preparer(salts: AuthorSalts()).merge(record) else { return [] }
-        if let closure = record.documents.lazy.compactMap(\.closure).first { described.addClosedParties(closure) }
-        return described.kind.parties(in: described.values)
-            .filter { slots.contains($0.slot) && !described.closedSlots.contains($0.slot) }
+        let cards = blocked.isEmpty && record.closure == nil ? OpenedCards.current : nil
+        return (cards?.parties(of: record, in: store, merge: merge) ?? merge()).filter { slots.contains($0.slot) }
     }
 
     /// Returns the slots of a record that describe these subjects.

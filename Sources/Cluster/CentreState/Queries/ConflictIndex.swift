@@ -70,17 +70,20 @@ package final class ConflictIndex: Sendable {
     /// Returns the records that can have one of the terms. The result is partial if the index has overflowed.
     ///
     /// - Parameters:
+    ///   - terms: computed only if any record has a conflict.
     ///   - list: returns up to the given number of records with conflicts.
     ///   - read: returns nil for a record without a conflict.
     package func candidates<Failure>(
-        with terms: Set<SearchTerm>, list: (Int) throws(Failure) -> [Int64], read: (Int64) throws(Failure) -> Content?
+        with terms: @autoclosure () -> Set<SearchTerm>, list: (Int) throws(Failure) -> [Int64],
+        read: (Int64) throws(Failure) -> Content?
     ) throws(Failure) -> (anchors: [Int64], isPartial: Bool) {
         try table.withLock { table throws(Failure) in
             try noteStale(in: &table, list: list)
             for anchor in table.stale.union(table.incomplete).sorted() {
                 table.replace(anchor, with: try read(anchor), limit: limit)
             }
-            return (Set(terms.flatMap { table.anchors[$0.hashValue] ?? [] }).sorted(), table.hasOverflowed)
+            guard !table.anchors.isEmpty else { return ([], table.hasOverflowed) }
+            return (Set(terms().flatMap { table.anchors[$0.hashValue] ?? [] }).sorted(), table.hasOverflowed)
         }
     }
 

@@ -93,8 +93,13 @@ struct CentreReading {
         if let new = newCards[at], case .document(let document) = new.body {
             found = CentreDocument(new, document, confirmed: confirmed)
         } else {
-            guard let archived = try archived(LogAddress(packed: at), confirmed: confirmed) else { return nil }
+            func open() throws -> CentreDocument? { try archived(LogAddress(packed: at), confirmed: confirmed) }
+            let cards = OpenedCards.current
+            guard let archived = try cards == nil ? open() : cards?.document(at: at, in: store, open: open) else {
+                return nil
+            }
             found = archived
+            found.confirmed = confirmed
         }
         found.numbered = try cards(numberedIn: found.entry)
         return found

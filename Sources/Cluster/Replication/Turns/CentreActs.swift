@@ -9,6 +9,18 @@ import Storage
 import Synchronization
 import Wire
 
+/// One query for the audit log.
+package struct AuditedRead: Sendable {
+    /// Subjects that the answer shows, ascending.
+    package var subjects: [SubjectNumber]
+    package var terms: String
+
+    package init(subjects: [SubjectNumber], terms: String) {
+        self.subjects = subjects
+        self.terms = terms
+    }
+}
+
 /// Commits the administrative operations (*acts*) and audit log entries of this centre node. A query that returns
 /// persons has three steps (design, "National query"): read applied state, commit an audit log entry that lists the
 /// subjects, then respond.
@@ -93,15 +105,35 @@ package struct CentreActs: Sendable {
         if subjects.isEmpty, let read = FollowerReads.current {
             return try await read.reads.audit(action, at: position, terms: terms, caller)
         }
-        if !subjects.isEmpty || AccessEntry.searches.contains(action) { try requireLostActsRestored() }
-        for group in AuditEntrySplit.divide(subjects) {
-            var entries: [AccessEntry] = []
-            for subjects in group {
-                entries.append(try access(action, subjects, at: position, terms: terms, caller))
-            }
-            try await commit(access: entries)
-        }
+        try await journal(action, [AuditedRead(subjects: subjects, terms: terms)], at: position, caller)
     }
+
+    /// Commits the audit log entries of several queries in one proposal, unless they exceed its size. Only the leader
+    /// can call this.
+    package func journal(
+        _ action: String, _ reads: [AuditedRead], at position: UInt64, _ caller: Caller
+    ) async throws(NodeError) {
+        if reads.contains(where: { !$0.subjects.isEmpty }) || AccessEntry.searches.contains(action) {
+            try requireLostActsRestored()
+        }
+        var (entries, size): ([AccessEntry], Int) = ([], 0)
+        for read in reads {
+            for subjects in AuditEntrySplit.divide(read.subjects) {
+                if size >= Self.proposalBytes {
+                    try await commit(access: entries)
+                    (entries, size) = ([], 0)
+                }
+                let entry = try access(action, subjects, at: position, terms: read.terms, caller)
+                entries.append(entry)
+                size += 8 * subjects.count + entry.officer.utf8.count
+                size += (entry.block?.sealed.count ?? 0) + (entry.terms?.sealed.count ?? 0)
+            }
+        }
+        try await commit(access: entries)
+    }
+
+    /// Size of audit log entries from which on the next ones go into a further proposal.
+    private static let proposalBytes = CentreTurnLimits.ownBytes / 2
 
     /// Throws while a reset or recovered centre does not know which data were destroyed after its last entry.
     package func requireLostActsRestored() throws(NodeError) {

@@ -89,8 +89,12 @@ package struct TerritoryOverview {
 
     /// Call this before reading a result. The result then contains at least the entries that the list reports.
     package func freshness() throws(NodeError) -> [FreshnessAnswer] {
-        let seats = try NodeError.translated(store.seats())
-        return reports.freshness.list(for: seats) {
+        freshness(of: try NodeError.translated(store.seats()))
+    }
+
+    /// Returns the same for seats that the caller has read already.
+    package func freshness(of seats: [CentreSeat]) -> [FreshnessAnswer] {
+        reports.freshness.list(for: seats) {
             let now = SystemClock.wallMilliseconds
             let lines = seats.watched.map { seat in
                 var line = line(of: seat, now: now)

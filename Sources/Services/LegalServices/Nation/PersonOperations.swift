@@ -13,16 +13,19 @@ package import StoreBase
 import TerritoryShard
 
 /// Operations about persons and their special accounts, and decisions of officials about subjects.
-package struct PersonOperations {
+package struct PersonOperations: Sendable {
     let store: CentreStore
     let law: LawInForce
     let acts: CentreActs
     let overview: TerritoryOverview
     let check: AccountsCheck
+    let memory: WantedMemory
 
     package init(
-        store: CentreStore, law: LawInForce, acts: CentreActs, overview: TerritoryOverview, check: AccountsCheck
+        store: CentreStore, law: LawInForce, acts: CentreActs, overview: TerritoryOverview, check: AccountsCheck,
+        memory: WantedMemory
     ) {
+        self.memory = memory
         self.store = store
         self.law = law
         self.acts = acts
@@ -35,12 +38,9 @@ package struct PersonOperations {
             let request: PersonFindRequest = try call.request()
             var caller = call.caller
             (caller.basis, caller.purpose) = (request.basis, request.purpose)
-            let found = try await findPersons(try SubjectQuery(request), showsSearches: true, caller: caller)
-            var answer = found.answeringFirst()
-            let line = answer.wanted.map { WantedWords(law.catalogue, .en, on: SystemClock.today).line($0) }
-            answer.wanted?.text = line?.text
-            return .value(answer)
+            return .value(try await findPersons(try SubjectQuery(request), showsSearches: true, caller: caller))
         }
+        addWantedChecks(to: &handlers)
         handlers[.listConflicts] = national { call throws(NodeError) in
             if let subjects = call.query["subjects"] { return .list(try await compare(subjects, caller: call.caller)) }
             return try await conflicts(call)
@@ -72,47 +72,103 @@ package struct PersonOperations {
 
     // MARK: Persons and accounts
 
-    /// - Parameter showsSearches: true for an officer who checks a person. The answer then has the cards of open
-    ///   searches, also under a block. Papers for others have neither.
+    /// What a search has read in one snapshot, before its audit log entry.
+    private struct Listing {
+        var found: FoundSubjects
+        var persons: [(person: StoredSubject, perhaps: PossiblePersons)]
+        var percent: UInt64?
+        var areSearchesStale: Bool
+        var openLoads: [String]
+
+        /// The audit log names everybody who is shown.
+        var shown: [SubjectNumber] { persons.flatMap { $0.person.members + $0.perhaps.shown.flatMap(\.members) } }
+    }
+
+    /// - Parameter showsSearches: true for an officer who checks a person. The answer then has the wanted verdict, and
+    ///   the cards of open searches, also under a block. Papers for others have neither.
     func findPersons(
         _ query: SubjectQuery, showsSearches: Bool = false, caller: Caller
     ) async throws(NodeError) -> PersonFindAnswer {
+        let cards = OpenedCards.current ?? OpenedCards()
+        return try await OpenedCards.$current.withValue(cards) { () -> Result<PersonFindAnswer, NodeError> in
+            do throws(NodeError) {
+                if showsSearches { return .success(try await findWithVerdict(query, caller: caller)) }
+                return .success(try await findForPaper(query, caller: caller))
+            } catch {
+                return .failure(error)
+            }
+        }.get()
+    }
+
+    private func findWithVerdict(_ query: SubjectQuery, caller: Caller) async throws(NodeError) -> PersonFindAnswer {
+        // The verdict must name the same gaps as the rest of the answer, which is read from the store.
+        try readCoverage()
+        var listing: Listing?
+        let (results, freshness) = try await wantedChecks.check([query], for: caller) { verdict throws(NodeError) in
+            listing = try list(query, with: verdict.hits, showsSearches: true)
+            return listing?.shown ?? []
+        }
+        let verdict = try results[0].get()
+        guard let listing else { preconditionFailure("a verdict was returned without a call of `alsoShown`") }
+        var answer = try answer(listing, conflicting: verdict.conflicting, for: query, showsSearches: true, freshness)
+        answer.isPartlyCompared = answer.isPartlyCompared || verdict.isPartlyCompared
+        answer.searchesLeftOut = max(answer.searchesLeftOut, verdict.answer.leftOut)
+        answer.isCut = answer.isCut || verdict.answer.leftOut > 0
+        answer = answer.answering(verdict.answer)
+        answer.wanted = answer.wanted.map { WantedWords(law.catalogue, .en, on: SystemClock.today).phrased($0) }
+        return answer
+    }
+
+    private func findForPaper(_ query: SubjectQuery, caller: Caller) async throws(NodeError) -> PersonFindAnswer {
         let (position, term) = try await acts.leaderPosition()
         let freshness = try overview.freshness()
-        let openLoads = store.lawInForce.current.senders.openLoads
-        let (percent, areSearchesStale, found, persons) = try inOneSnapshot { () throws(NodeError) in
-            let percent = try derivedPercent()
-            let areSearchesStale = percent == nil ? false : try NodeError.translated(store.isDerivingSearches())
-            let found = try NodeError.translated(store.subjects.search(query, limit: FoundPerson.maxShown))
-            let persons = try NodeError.translated(
-                store.personalData.withoutOwnData(
-                    found.subjects, for: showsSearches ? query : nil))
-            return (percent, areSearchesStale, found, persons)
-        }
-        // The journal names everybody who is shown.
-        var shown = persons.flatMap { $0.person.members + $0.perhaps.shown.flatMap(\.members) }
+        let listing = try list(query, with: [], showsSearches: false)
+        var shown = listing.shown
         let (anchors, isPartial) = try valueConflicts.anchors(matching: query)
         for anchor in anchors { shown += try NodeError.translated(store.records.subjects(of: anchor)) }
         try await acts.journal("person.find", Set(shown).sorted(), at: position, terms: query.words, caller)
         try acts.requireLeadership(in: term)
+        var answer = try answer(listing, conflicting: anchors, for: query, showsSearches: false, freshness)
+        answer.isPartlyCompared = answer.isPartlyCompared || isPartial
+        return answer
+    }
+
+    private func list(_ query: SubjectQuery, with hits: [WatchHit], showsSearches: Bool) throws(NodeError) -> Listing {
+        let openLoads = store.lawInForce.current.senders.openLoads
+        return try inOneSnapshot { () throws(NodeError) in
+            let percent = try derivedPercent()
+            let areSearchesStale = percent == nil ? false : try NodeError.translated(store.isDerivingSearches())
+            let (found, persons) = try NodeError.translated(
+                store.subjects.search(query, with: hits, showsSearches: showsSearches))
+            return Listing(
+                found: found, persons: persons, percent: percent, areSearchesStale: areSearchesStale,
+                openLoads: openLoads)
+        }
+    }
+
+    /// Describes the listed persons. Call this after the commit of the audit log entry.
+    private func answer(
+        _ listing: Listing, conflicting: [Int64], for query: SubjectQuery, showsSearches: Bool,
+        _ freshness: [FreshnessAnswer]
+    ) throws(NodeError) -> PersonFindAnswer {
         var answer = PersonFindAnswer(
-            freshness: freshness, subjects: [], isCut: found.isCut, leftOut: UInt64(found.leftOut),
-            derivedPercent: percent)
-        if !persons.isEmpty || !anchors.isEmpty {
+            freshness: freshness, subjects: [], isCut: listing.found.isCut, leftOut: UInt64(listing.found.leftOut),
+            derivedPercent: listing.percent)
+        if !listing.persons.isEmpty || !conflicting.isEmpty {
             // A new snapshot includes the restrictions that were applied during the commit.
             (answer.subjects, answer.conflicts) = try inOneSnapshot { () throws(NodeError) in
-                try describe(persons, conflicting: anchors, for: query, showsSearches: showsSearches)
+                try describe(listing.persons, conflicting: conflicting, for: query, showsSearches: showsSearches)
             }
         }
-        answer.areSearchesDerived = percent != nil && !areSearchesStale
-        answer.openLoads = openLoads
-        answer.searchesLeftOut = UInt64(found.searchesLeftOut)
-        answer.isPartlyCompared = found.isPartlyCompared || isPartial
+        answer.areSearchesDerived = listing.percent != nil && !listing.areSearchesStale
+        answer.openLoads = listing.openLoads
+        answer.searchesLeftOut = UInt64(listing.found.searchesLeftOut)
+        answer.isPartlyCompared = listing.found.isPartlyCompared
         answer.unreadRecords = try unreadRecords()
         return answer
     }
 
-    private func inOneSnapshot<Value>(_ body: () throws(NodeError) -> Value) throws(NodeError) -> Value {
+    func inOneSnapshot<Value>(_ body: () throws(NodeError) -> Value) throws(NodeError) -> Value {
         try NodeError.translated(store.pinningSnapshot(body)).get()
     }
 
@@ -124,8 +180,9 @@ package struct PersonOperations {
         let day = try NodeError.translated(store.day())
         var anchors = conflicting
         var subjects: [SubjectAnswer] = []
+        let question = AskedIdentity.Card(query.party, PlainPerson(query.party, year: query.year))
         for (subject, others) in persons {
-            var answer = try answer(about: subject, others, query.party, showsSearches: showsSearches, on: day)
+            var answer = try answer(about: subject, others, question, showsSearches: showsSearches, on: day)
             answer.isOtherSpelling = query.isOtherSpelling(of: subject)
             answer.foundBy = ComparedFacts(subject.facts)
             answer.isCertain = subject.facts.isCertain
@@ -142,7 +199,7 @@ package struct PersonOperations {
     ///
     /// - Parameter others: persons who are perhaps the same.
     private func answer(
-        about subject: StoredSubject, _ others: PossiblePersons, _ question: PartyIdentity, showsSearches: Bool,
+        about subject: StoredSubject, _ others: PossiblePersons, _ question: AskedIdentity.Card, showsSearches: Bool,
         on day: Day
     ) throws(NodeError) -> SubjectAnswer {
         let blocks = try blocks(of: subject.members)
@@ -152,12 +209,12 @@ package struct PersonOperations {
             ? SubjectAnswer(subject: String(subject.number.number), blockedBy: blocks) : view(subject, on: day)
         if isBlocked, !showsSearches { return answer }
         let known = isBlocked ? try NodeError.translated(store.subjects.identities(of: [subject.number])) : nil
-        let asked = AskedIdentity(question: question, known: known ?? subject.identities)
+        let asked = AskedIdentity(question: question, known: (known ?? subject.identities).map { .init(stating: $0) })
         func entries(
             _ accounts: [StoredAccount], _ blocks: [RestrictionAnswer], areSearchesOnly: Bool
         ) throws(NodeError) -> [SubjectAnswer.Account] {
             try accounts.filter { !areSearchesOnly || showsSearches && $0.isOpenSearch }.map { one throws(NodeError) in
-                try described(one, of: asked, blocks: blocks, showsSearch: showsSearches, on: day)
+                try described(one, try entry(of: one), of: asked, blocks: blocks, showsSearch: showsSearches, on: day)
             }
         }
         answer.accounts = try entries(subject.accounts, blocks, areSearchesOnly: isBlocked)
@@ -178,12 +235,14 @@ package struct PersonOperations {
 
     /// Returns an account entry with what it is about, what stands against it, and what ties it to the asked person.
     ///
-    /// - Parameter blocks: acts that block the person of the entry.
-    private func described(
-        _ account: StoredAccount, of asked: AskedIdentity, blocks: [RestrictionAnswer], showsSearch: Bool, on day: Day
+    /// - Parameters:
+    ///   - asked: nil to leave out the tie.
+    ///   - blocks: acts that block the person of the entry.
+    func described(
+        _ account: StoredAccount, _ entry: AccountEntry?, of asked: AskedIdentity?, blocks: [RestrictionAnswer],
+        showsSearch: Bool, on day: Day
     ) throws(NodeError) -> SubjectAnswer.Account {
         var answer = view(account, on: day)
-        let entry = try entry(of: account)
         answer.grounds = try grounds(of: account, entry, on: day)
         answer.remarks = answer.grounds.map(\.code)
         guard let entry else { return answer }
@@ -191,7 +250,7 @@ package struct PersonOperations {
         guard !account.isEnded(on: day) else { return answer }
         // A tie names facts, and none of their values.
         let cards = try NodeError.translated(store.subjects.stated(in: entry, showsBlocked: account.isOpenSearch))
-        answer.tie = asked.tie(of: cards)
+        answer.tie = asked?.tie(of: cards.map { .init(stating: $0) })
         if showsSearch, account.isOpenSearch {
             answer.search = try searchCards.search(entry, stated: cards.first, blocks: blocks)
         }

@@ -304,20 +304,39 @@ package struct ReleaseGate {
         }
         if isUndecided { return nothing(Self.undecided) }
         let isUnderReview = try persons.mayLackEntries(of: one, in: types)
+        let mayBeWanted = try await mayDenySearch(query, types: types, held: held, freshness: answer.freshness)
         guard !held.isEmpty else {
             if one.hasTooManyNamesakes { return nothing(Self.crowded) }
             // Unless a card has the IIN, the entry of anybody who fits the question can be meant.
             let isOpen = answer.subjects.contains { !$0.isSomebodyElse && !open($0.accounts).isEmpty }
             let lacksIIN = try person.party.iin == nil ? true : isMention(one)
             if lacksIIN, answer.isCut || isOpen { return nothing(Self.uncertain) }
+            if mayBeWanted { return nothing(Self.undecided) }
             let denial = isUnderReview ? nothing(HoldMark.notice).markedIncomplete : nothing(Self.nothing)
             return marked(denial, by: answer.conflicts, types, language)
         }
+        if mayBeWanted { return nothing(Self.undecided) }
         let lines = try held.map { account throws(NodeError) in try line(of: account, accountTypes, language) }
         let warned = try persons.markingArmed(lines, of: held, in: language)
         let released = release(
             warned + (isUnderReview ? [HoldMark.notice[language]] : []), held, of: answer, at: position)
         return marked(isUnderReview ? released.markedIncomplete : released, by: answer.conflicts, types, language)
+    }
+
+    /// Returns true if a wanted check finds a notice of a requested register in which the person has no entry. The
+    /// answer shows nothing of that notice, so the audit log entry of the search is enough.
+    private func mayDenySearch(
+        _ query: SubjectQuery, types: [String], held: [SubjectAnswer.Account], freshness: [FreshnessAnswer]
+    ) async throws(NodeError) -> Bool {
+        let denied = law.catalogue.all(\.accountTypes, by: \.code, on: today).filter { type in
+            type.states.contains { $0.code == "WANTED" } && (types.isEmpty || types.contains(type.code))
+                && !held.contains { $0.type == type.code }
+        }
+        guard !denied.isEmpty else { return false }
+        _ = try await persons.wantedChecks.position()
+        let wanted = try persons.wantedChecks.verdict(on: query, freshness: freshness).answer
+        return wanted.needsName || wanted.leftOut > 0
+            || wanted.searches.contains { search in denied.contains { $0.code == search.entry.type } }
     }
 
     private func release(

@@ -49,6 +49,7 @@ final class CentreService: SignalledNode {
     let states = DivergenceWatch()
     private let listening = OneShotEvent()
     let accountsCheck = AccountsCheck()
+    let wantedMemory = WantedMemory()
     private let storedOutage = StoredOutage()
     let addresses: GroupAddresses
     let desk: BundleStore
@@ -219,6 +220,7 @@ final class CentreService: SignalledNode {
         group.addTask { await self.reports.comparePublications() }
         group.addTask { await self.reports.maintainCaches(logger: self.logger) }
         group.addTask(executorPreference: BlockingThread.indexing) { await self.recordQueries.tendConflicts() }
+        group.addTask(executorPreference: BlockingThread.indexing) { await self.persons.tendNotices() }
     }
 
     /// Ends the work on the files after all tasks, and carries out what the next start needs.
@@ -427,7 +429,8 @@ extension CentreService {
     }
 
     var persons: PersonOperations {
-        PersonOperations(store: store, law: law, acts: acts, overview: overview, check: accountsCheck)
+        PersonOperations(
+            store: store, law: law, acts: acts, overview: overview, check: accountsCheck, memory: wantedMemory)
     }
 
     var reports: ReportOperations {
