@@ -49,7 +49,10 @@ import Wire
     }
 
     @Test func aNoticeThatLosesItsLastIdentifierStaysSearchable() throws {
-        try centre.correct("W1", to: StatedPerson())
+        let before = StoryCard.search("W1", Self.asel).fields
+        let after = before.filter { !$0.0.hasPrefix("person.") } + [("person.identity_kind", Value.text("UNK"))]
+        centre.almaty.correct("WN-1", "W1", as: "W1-c", at: centre.almaty.last, from: before, to: after)
+        try centre.fixture.send(centre.almaty)
         #expect(try statements().last == "removed Абенова \(Self.iin)")
         let question = PlainPerson(SubjectQuery.iin(Self.iin).party)
         #expect(try store.watch.read { $0.scan(for: question) }.map(\.isByRemovedValue) == [true])

@@ -108,8 +108,8 @@ struct WatchReading {
         for party in parties { statements.add(try cards.formerStatements(of: party), from: .former) }
         if case .person(let number) = search.key {
             for match in try store.subjects.matchedSubjects(of: number, connection) {
-                let stated = try cards.statements(of: cards.parties(of: match.subject))
-                statements.add(stated, from: match.source)
+                let parties = try cards.parties(of: match.subject).filter { !store.personalData.isOwnData($0.kind) }
+                statements.add(try cards.statements(of: parties), from: match.source)
                 inputs.insert(.subject(match.subject))
             }
         }

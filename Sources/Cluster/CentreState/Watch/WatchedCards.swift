@@ -13,6 +13,7 @@ struct WatchedCards {
         /// Number of the record's amendments. Its values change only together with this number.
         var amendments: Int64
         var subject: SubjectNumber
+        var kind: String
         /// True if the subject does not determine the names: a BIN or a ruling has given it to the card.
         var hasOwnNames: Bool
         var documentName: Int64?
@@ -73,8 +74,9 @@ struct WatchedCards {
             """
             SELECT link.record, party.slot, (SELECT count(*) FROM amendment WHERE amendment.record = link.record),
                 subject.numbered OR parted.at IS NOT NULL, name.subject,
-                EXISTS(SELECT 1 FROM former WHERE former.record = link.record)
+                EXISTS(SELECT 1 FROM former WHERE former.record = link.record), record.kind
             FROM subject CROSS JOIN link ON link.subject = subject.number
+            CROSS JOIN record ON record.at = link.record
             CROSS JOIN party ON party.record = link.record AND party.subject = link.subject
             LEFT JOIN parted ON parted.record = party.record AND parted.slot = party.slot
             LEFT JOIN document_name AS name ON name.record = party.record AND name.slot = party.slot
@@ -84,6 +86,7 @@ struct WatchedCards {
         ) { row in
             Party(
                 anchor: row.integer(0), slot: UInt16(row.integer(1)), amendments: row.integer(2), subject: subject,
+                kind: row.text(6),
                 hasOwnNames: row.integer(3) != 0, documentName: row.optionalInteger(4), hasFormer: row.integer(5) != 0)
         }
     }
