@@ -51,7 +51,13 @@ package enum PersonList {
     }
 
     private static func textRows(_ file: [UInt8]) throws(FileProblem) -> [SheetRow] {
-        let text = (try? TextDecoder.text(of: file)) ?? windows1251(file)
+        let text: [UInt8]
+        do throws(TextDecoder.Fault) {
+            text = try TextDecoder.text(of: file)
+        } catch {
+            guard error.reason == .notUnicode else { throw FileProblem(error) }
+            text = windows1251(file)
+        }
         guard text.count(where: { $0 == 0x0A || $0 == 0x0D || Separator.separators.contains($0) }) <= cellLimit
         else { throw tooLong }
         // Names and headings can contain commas, so a comma must divide more rows than any other separator.

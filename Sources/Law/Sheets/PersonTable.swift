@@ -35,7 +35,7 @@ struct PersonTable {
         for place in rows.indices.dropFirst(start + 1) {
             let (row, last) = (rows[place], tables.count - 1)
             if row.texts == tables[last].headings { continue }
-            let isLower = tables[last].rows.isEmpty && (place == best || meanings(of: row).contains(.series))
+            let isLower = tables[last].rows.isEmpty && (place == best || tables[last].isContinued(by: row))
             if !isLower, !isHeader(row), row.texts != rows[start].texts {
                 tables[last].rows.append(row)
             } else if tables[last].rows.isEmpty {
@@ -78,6 +78,15 @@ struct PersonTable {
         if texts.count > 1 { return texts == (1...texts.count).map { String($0) } }
         return row.cells.count > 1 && (1...5).contains(row.texts[0].count)
             && row.texts[0].allSatisfy { $0.isNumber || $0 == "." } && !PersonColumn(heading: title(of: 0)).isFact
+    }
+
+    /// True if a row has headings, and no value below a heading that asks for a fact.
+    private func isContinued(by row: SheetRow) -> Bool {
+        Self.meanings(of: row).contains(where: \.isFact)
+            && zip(headings, row.texts).allSatisfy { above, own in
+                own.isEmpty || PersonColumn(heading: own).isFact
+                    || [.document, .unknown, .related, .unrelated].contains(PersonColumn(heading: above))
+            }
     }
 
     /// Joins the second row of a header. A heading such as `Number` needs the one above it.
