@@ -110,10 +110,10 @@ struct DerivationPassRenewalTests {
             )
         }
         let blind = fixture.store.blind
-        let wide = try #require(
-            StatedSubject(core: try #require(stated.core), said: stated.said, blind).wideCore(blind))
+        let (core, said) = (try #require(stated.core), try #require(stated.said))
+        let wide = try #require(StatedSubject(core: core, said: said, blind).wideCore(blind))
         // Version 1 ends before the empty list of digits and the three lists with one narrow key.
-        let facts = [1] + (try #require(stated.said)).bytes(hash: blind.short).dropFirst().dropLast(16)
+        let facts = [1] + said.bytes(hash: blind.short).dropFirst().dropLast(16)
         func blob(_ bytes: [UInt8]) -> String {
             "x'" + bytes.map { String(256 + Int($0), radix: 16).suffix(2) }.joined() + "'"
         }
@@ -132,9 +132,9 @@ struct DerivationPassRenewalTests {
         #expect(try centre.pairs().contains("V110"))
         #expect(try fixture.rows("SELECT subject FROM restricted_person").count == 2)
         let born = try fixture.store.file.read {
-            try SearchRows(fixture.store, $0).subjects(bornOn: Day(year: 1880, month: 5, day: 7), limit: 9)
+            try SearchRows(fixture.store, $0).bearers(of: said.birthKeys, limit: 9)
         }
-        #expect(Set(born).isSuperset(of: subjects))
+        #expect(Set(born.joined()).isSuperset(of: subjects))
     }
 
     @Test func subjectsAreGroupedAgainAlthoughNoStatementHasChanged() throws {
