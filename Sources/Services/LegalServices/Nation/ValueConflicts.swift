@@ -57,7 +57,7 @@ struct ValueConflicts {
     func anchors(matching query: SubjectQuery) throws(NodeError) -> (anchors: [Int64], isPartial: Bool) {
         lazy var search = PartySearch(query.party, year: query.year)
         let candidates = try queries.store.conflictIndex.candidates(
-            with: Self.terms(of: search), list: list, read: content)
+            with: Self.terms(of: search).union(Self.birthTerms(of: query.party)), list: list, read: content)
         var found: [Int64] = []
         for anchor in candidates.anchors {
             guard let record = try record(at: anchor) else { continue }
@@ -81,6 +81,15 @@ struct ValueConflicts {
         return search.terms.union(keys.map(term))
     }
 
+    /// Terms for the birth date, as an IIN begins with it. They lead to a record whose person has got a number or
+    /// another name from a later card.
+    private static func birthTerms(of party: PartyIdentity) -> [SearchTerm] {
+        let stated = party.birthDay.map(\.civil).map { $0.year % 100 * 10_000 + $0.month * 100 + $0.day }
+        return [stated, party.iin.flatMap { Int($0.prefix(6)) }].compactMap { digits in
+            digits.map { SearchTerm(domain: "birth", text: String($0)) }
+        }
+    }
+
     private static func term(_ key: PersonTie) -> SearchTerm { SearchTerm(domain: "\(key.high)", text: "\(key.low)") }
 
     private static func terms(of party: PartyIdentity) -> [SearchTerm] {
@@ -95,8 +104,10 @@ struct ValueConflicts {
         guard try hasConflict(anchor) else { return nil }
         // The edition of the record can take effect a moment after its transaction.
         guard let record = try record(at: anchor) else { return ConflictIndex.Content(terms: [], isComplete: false) }
+        let parties = try parties(of: record.unrestricted, at: anchor)
+        let births = affectsWanted(record.kind.code) ? parties.flatMap(Self.birthTerms) : []
         return ConflictIndex.Content(
-            terms: Set(try parties(of: record.unrestricted, at: anchor).flatMap(Self.terms)),
+            terms: Set(parties.flatMap(Self.terms) + births),
             isComplete: !record.documents.contains(where: \.isUnread))
     }
 
