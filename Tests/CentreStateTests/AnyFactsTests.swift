@@ -45,15 +45,15 @@ struct AnyFactsTests {
         try fixture.send(almaty)
         let birth = "1890-05-21"
         let questions: [(found: FoundSubjects, same: [PersonFact], similar: [PersonFact], different: [PersonFact])] = [
-            (try search("Ким", birth: birth), [.surname, .birth], [], []),
+            (try search("Ким", birth: birth), [.birth], [.surname], []),
             (try search("", "Жанель", birth: birth), [.name, .birth], [], []),
-            (try search("", "Janel", "Болатовна"), [.name, .patronymic], [], []),
+            (try search("", "Janel", "Болатовна"), [.patronymic], [.name], []),
             (try search("Жанель", "Садуакасова"), [], [.surname, .name], []),
-            (try search("Ким", "Жанель", birth: "1890-05-22"), [.surname, .name], [.birth], []),
-            (try search("Ким", "Айгуль", birth: birth), [.surname, .birth], [], [.name]),
+            (try search("Ким", "Жанель", birth: "1890-05-22"), [.name], [.surname, .birth], []),
+            (try search("Ким", "Айгуль", birth: birth), [.birth], [.surname], [.name]),
             (try search(document: "N 1234567"), [.paper], [], []),
             // The whole name in one field.
-            (try search("Олег Петренко"), [.surname], [.name], []),
+            (try search("Олег Петренко"), [], [.surname, .name], []),
             (try search("Петренко О. И.", birth: "1881-02-03"), [.surname, .birth, .initials], [], []),
         ]
         for (place, question) in questions.enumerated() {
