@@ -150,6 +150,8 @@ struct WantedChecks {
     private func hits(
         for question: PlainPerson, _ party: PartyIdentity
     ) throws(NodeError) -> (hits: [WatchHit], hasNumberless: Bool) {
+        // One word of a name finds a notice only beside a birth date.
+        let isNumberAlone = question.wordCount < (party.birthDay == nil ? 2 : 1)
         var isDoubtAsked = false
         func read(isNumberDoubted: Bool) throws(NodeError) -> (hits: [WatchHit], hasNumberless: Bool) {
             try NodeError.translated(
@@ -158,7 +160,7 @@ struct WantedChecks {
                         isDoubtAsked = true
                         return isNumberDoubted
                     }
-                    guard let iin = party.iin, question.wordCount == 0 else { return (hits, false) }
+                    guard let iin = party.iin, isNumberAlone else { return (hits, false) }
                     let found = Set(hits.map(\.person.key))
                     return (hits, list.numberless(fitting: iin).contains { !found.contains($0.key) })
                 })
