@@ -51,7 +51,8 @@ struct PersonListTests {
         #expect(
             try PersonList.columnNotes(of: PersonList.rows(in: Array(text.utf8))).map(\.en) == [
                 "Columns compared: «ФИО», «ИИН», «ИИН супруги».",
-                "Columns not compared: «№», «Счёт», «БИН», «Место рождения», «Дата выдачи паспорта», «ФИО супруги», «J».",
+                "Columns not compared: «№», «Счёт», «БИН», «Место рождения», «Дата выдачи паспорта», "
+                    + "«ФИО супруги», «J».",
             ])
     }
 
@@ -64,6 +65,7 @@ struct PersonListTests {
             #expect(try facts("\(header)\nТОО Нива;100140000013") == [company], "\(header)")
         }
         #expect(try facts("100140000013\n850707100017") == [[.bin: "100140000013"], [.iin: "850707100017"]])
+        #expect(try read("ФИО;ИИН\nКим Олег;100140000013".utf8) == ["Ким Олег|!"])
         #expect(try facts("Организация\nНива") == [[.organisation: "Нива"]])
         #expect(try facts("Поставщик\nКим Олег") == [[.surname: "Ким Олег"]])
     }

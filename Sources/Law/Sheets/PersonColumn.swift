@@ -27,6 +27,11 @@ enum PersonColumn: Hashable, Sendable {
         self = Self.meaning(of: HeadingWords(heading))
     }
 
+    /// True if a name shows that it belongs to an organisation.
+    static func hasLegalForm(_ name: String) -> Bool {
+        name.contains { "«\"“".contains($0) } || HeadingWords(name).has(legalForms)
+    }
+
     private static func meaning(of words: HeadingWords) -> PersonColumn {
         if words.has(negations) { return .unknown }
         if words.has(relatives) { return .related }
@@ -68,6 +73,7 @@ enum PersonColumn: Hashable, Sendable {
 
     private typealias Words = HeadingWords.Vocabulary
 
+    private static let legalForms = Words("тоо ао ооо пк кх гу кгу ргп кгп гкп оо чу жшс ақ мм llp llc ltd jsc")
     private static let negations = Words("нет не без отсутств* жоқ without missing")
     private static let relatives = Words(
         """

@@ -90,7 +90,8 @@ package enum PersonList {
         en: "Put headings above the columns: IIN, Full name (or Surname, First name, Patronymic), Date of birth, "
             + "Document, BIN, Organisation.",
         kk:
-            "Бағандардың үстіне атауларын жазыңыз: ЖСН, ТАӘ (не Тегі, Аты, Әкесінің аты), Туған күні, Құжат, БСН, Ұйым.",
+            "Бағандардың үстіне атауларын жазыңыз: ЖСН, ТАӘ (не Тегі, Аты, Әкесінің аты), Туған күні, "
+            + "Құжат, БСН, Ұйым.",
         ru: "Поставьте над столбцами заголовки: ИИН, ФИО (или Фамилия, Имя, Отчество), Дата рождения, Документ, БИН, "
             + "Организация.")
     private static let comparedNote = Labels(

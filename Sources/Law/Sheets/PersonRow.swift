@@ -211,7 +211,9 @@ private struct RowReader {
 
     /// Reads a row as an organisation only if it names no person, because a list of staff also names the employer.
     private mutating func readOrganisation() {
-        let isPerson = [.iin, .name, .birth].contains { row.facts[$0] != nil }
+        let isPerson =
+            [.iin, .name, .birth].contains { row.facts[$0] != nil }
+            || row.facts[.surname].map { !PersonColumn.hasLegalForm($0) } == true
         if isPerson, row.facts.removeValue(forKey: .bin) != nil {
             for column in columns(.iin) where used.remove(column) != nil { note(Self.wrongNumber, at: column) }
         }

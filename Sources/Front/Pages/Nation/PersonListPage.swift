@@ -120,8 +120,8 @@ struct PersonListPage: AuditedReadPage {
     private static let who = Labels(en: "Person or organisation", kk: "Адам не ұйым", ru: "Лицо или организация")
     private static let formats = Labels(
         en:
-            "Upload a workbook, a CSV file or a text file with up to 10,000 rows. Each row is checked by its IIN, name, "
-            + "date of birth and document, or by the BIN and name of an organisation. Names need headings.",
+            "Upload a workbook, a CSV file or a text file with up to 10,000 rows. Each row is checked by its IIN, "
+            + "name, date of birth and document, or by the BIN and name of an organisation. Names need headings.",
         kk: "10 000 жолға дейінгі Excel, CSV не мәтіндік файлды жүктеңіз. Әр жол ЖСН, аты-жөні, туған күні мен құжаты "
             + "немесе ұйымның БСН-і мен атауы бойынша тексеріледі. Аты-жөні бар бағандардың атауы болуы керек.",
         ru: "Загрузите книгу Excel, CSV или текстовый файл, до 10 000 строк. Каждая строка проверяется по ИИН, имени, "
