@@ -6,17 +6,31 @@ import Vault
 
 /// What a wanted check needs from the store, beside the watch list.
 extension CentreSubjects {
-    /// Returns the persons whose cards state the IIN of a question. It opens no card.
-    package func holders(of iin: String) throws(StorageError) -> [SubjectNumber] {
-        try store.file.read { connection in
+    /// Returns the persons whom a query is about, for its audit log entry: those with its number, its document, or its
+    /// name and birth date. It opens no card, and runs no statement if there is nobody.
+    ///
+    /// - Parameter includesSimilar: true to add those whom a search would list.
+    package func persons(askedBy query: SubjectQuery, includesSimilar: Bool) throws(StorageError) -> Set<SubjectNumber>
+    {
+        let party = query.party
+        let keys =
+            PersonFacts(party).map { StatedIdentity($0, hash: store.blind.short).ties.map(store.blind.token) }
+            ?? [StatedSubject(party, of: "", store.blind).core]
+        let bearers = try store.index.values(of: keys, limit: Self.maxAsked).joined()
+        guard !bearers.isEmpty || includesSimilar else { return [] }
+        return try store.file.read { connection in
             let rows = SearchRows(store, connection)
-            let keys = PersonFacts(SubjectQuery.iin(iin).party).map {
-                StatedIdentity($0, hash: store.blind.short).numberKeys
+            var persons = Set(try Set(bearers).compactMap { try rows.person(describedAs: SubjectNumber($0)) })
+            if includesSimilar, let sought = SoughtPerson(party, year: query.year, hash: store.blind.short) {
+                var lookup = rows.lookup
+                persons.formUnion(try lookup.persons(for: sought).choice(of: FoundPerson.maxShown).shown.map(\.number))
             }
-            let bearers = try rows.bearers(of: keys ?? [], limit: PersonLookup<SearchRows>.maxCompared).joined()
-            return Set(try bearers.compactMap(rows.person(describedAs:))).sorted()
+            return persons
         }
     }
+
+    /// Subjects of one key that an audit log entry names.
+    private static let maxAsked = 64
 
     /// Returns true if a card has the IIN of the question with another first name. It opens no card.
     package func isNumberDoubted(in question: PartyIdentity) throws(StorageError) -> Bool {

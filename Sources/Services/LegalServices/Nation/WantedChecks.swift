@@ -122,13 +122,13 @@ struct WantedChecks {
         if !conflicting.isEmpty { conflicts.formUnion(try persons.valueConflicts.marks(anchors: conflicting)) }
         for anchor in conflicting { subjects.formUnion(try NodeError.translated(store.records.subjects(of: anchor))) }
         var needsName = false
-        if let iin = party.iin {
-            if hasNumberless { needsName = try !NodeError.translated(store.subjects.isKnownByName(iin: iin)) }
-            // A destruction finds the terms of an entry with subjects only through these subjects.
-            if !subjects.isEmpty, !shown.contains(where: { $0.facts.same.contains(.number) }) {
-                subjects.formUnion(try NodeError.translated(store.subjects.holders(of: iin)))
-            }
+        if let iin = party.iin, hasNumberless {
+            needsName = try !NodeError.translated(store.subjects.isKnownByName(iin: iin))
         }
+        // A destruction finds the terms of an entry with subjects only through these subjects.
+        let showsOnlyOthers = !subjects.isEmpty && !shown.contains(where: \.isMeant)
+        subjects.formUnion(
+            try NodeError.translated(store.subjects.persons(askedBy: query, includesSimilar: showsOnlyOthers)))
 
         let isOutdated = described.contains(where: \.isOutdated)
         var isUnread = unreadCards > 0 || before.hasUnreadRecords || after.hasUnreadRecords
