@@ -12,7 +12,7 @@ struct NameAgreement {
     /// The lowest `percent` of a surname that is enough with the birthday, whatever the first name is.
     private static let tellingSurname = 92
     /// The lowest sum of two words that are enough with the birthday, although neither is near.
-    private static let twoFaintWords = 112
+    private static let twoFaintWords = 120
     /// The lowest sum of two words that are enough without a birth date.
     private static let twoWords = 160
 
@@ -28,24 +28,30 @@ struct NameAgreement {
         switch birth {
         case .different: return false
         case .missing: return hasTwoWords
-        case .mistaken: return hasTwoWords || anchored >= WordLikeness.strong && lowest >= WordLikeness.near
+        case .mistaken: return hasTwoWords || anchored >= WordLikeness.strong && lowest >= WordLikeness.mistyped
         case .year, .firstOfYear: return isEnoughWithYear
         case .birthday:
             if isEnoughWithYear || words(atLeast: WordLikeness.strong) >= 2 { return true }
+            if isCrossed { return false }
             // A surname with a birthday is rare. The first name can be the one by which the neighbours call the person.
-            let isTelling = !isCrossed && surname?.percent ?? 0 >= Self.tellingSurname
+            let isTelling = surname?.percent ?? 0 >= Self.tellingSurname
             if isTelling, !isOtherSex, patronymic?.percent ?? .max >= WordLikeness.faint { return true }
             guard lowest >= WordLikeness.faint else { return false }
-            return words(atLeast: WordLikeness.near) > 0
+            return words(atLeast: WordLikeness.mistyped) > 0
                 || bestPair { $0.isInitial ? 0 : $0.percent } >= Self.twoFaintWords
         }
     }
 
-    private var isEnoughWithYear: Bool { hasTwoWords || anchored >= WordLikeness.near && lowest >= WordLikeness.weak }
+    private var isEnoughWithYear: Bool { anchored >= WordLikeness.near && !isContradicted }
 
     private var hasTwoWords: Bool {
-        guard anchored >= WordLikeness.strong, lowest >= WordLikeness.weak else { return false }
-        return bestPair { $0.percent >= WordLikeness.near ? $0.percent : 0 } >= Self.twoWords
+        guard anchored >= WordLikeness.strong, !isContradicted else { return false }
+        return bestPair { $0.percent >= WordLikeness.mistyped ? $0.percent : 0 } >= Self.twoWords
+    }
+
+    /// Many strangers share a first name and a year, so the surname must be closer than the other words.
+    private var isContradicted: Bool {
+        lowest < WordLikeness.weak || surname.map { !$0.isSimilar && !$0.hasOneMistake } ?? false
     }
 
     private var anchored: Int { max(surname?.anchored ?? 0, name?.anchored ?? 0, patronymic?.anchored ?? 0) }
@@ -71,7 +77,7 @@ struct NameAgreement {
         let points = values { word in
             if word.isInitial { return word.percent > 0 ? 1 : -1 }
             if word.percent == WordLikeness.same { return isCrossed ? 4 : 5 }
-            return word.percent >= WordLikeness.near ? 3 : word.percent >= WordLikeness.weak ? 0 : -3
+            return word.isSimilar ? 3 : word.percent >= WordLikeness.weak ? 0 : -3
         }
         return points.0 + points.1 + points.2
     }

@@ -43,7 +43,7 @@ enum SoundDistance {
     static let maxSounds = 48
 
     private static let width = NameSound.allCases.count
-    private static let weights = NameSound.allCases.map(\.weight)
+    private static let weights = NameSound.allCases.map { UInt8($0.weight) }
 
     /// The cost of each sound in the place of each other one.
     private static let costs: [UInt8] = {
@@ -68,28 +68,30 @@ enum SoundDistance {
 
     /// Returns the share of the longer reading that needs no change, from 0 to 100.
     ///
-    /// - Parameter least: a lower result is of no interest, and can be returned as 0.
-    static func percent(_ one: ArraySlice<UInt8>, _ other: ArraySlice<UInt8>, least: Int) -> Int {
+    /// - Parameters:
+    ///   - one: raw values of sounds, like `other`. Each has at most `maxSounds`.
+    ///   - least: a lower result is of no interest, and can be returned as 0.
+    static func percent(_ one: Span<UInt8>, _ other: Span<UInt8>, least: Int) -> Int {
         let (costs, weights) = (costs, weights)
-        let totals = (one.reduce(0) { $0 + weights[Int($1)] }, other.reduce(0) { $0 + weights[Int($1)] })
-        let total = max(totals.0, totals.1, 1)
-        let allowed = total * (100 - least) / 100
-        guard abs(totals.0 - totals.1) <= allowed + 10 else { return 0 }
-        return withUnsafeTemporaryAllocation(of: Int.self, capacity: maxSounds + 1) { row in
-            let other = other.prefix(maxSounds)
+        return withUnsafeTemporaryAllocation(of: Int.self, capacity: other.count + 1) { row in
             row[0] = 0
-            for (place, sound) in other.enumerated() { row[place + 1] = row[place] + weights[Int(sound)] }
-            for own in one {
-                let (omitted, start) = (weights[Int(own)], Int(own) * width)
-                var diagonal = row[0]
-                row[0] += omitted
-                var (lowest, place) = (row[0], 1)
-                for sound in other {
-                    let replaced = diagonal + Int(costs[start + Int(sound)])
-                    diagonal = row[place]
-                    row[place] = min(replaced, diagonal + omitted, row[place - 1] + weights[Int(sound)])
-                    lowest = min(lowest, row[place])
-                    place += 1
+            for place in other.indices { row[place + 1] = row[place] + Int(weights[Int(other[place])]) }
+            var total = 0
+            for place in one.indices { total += Int(weights[Int(one[place])]) }
+            total = max(total, row[other.count], 1)
+            let allowed = total * (100 - least) / 100
+            for own in one.indices {
+                let (omitted, start) = (Int(weights[Int(one[own])]), Int(one[own]) * weights.count)
+                var (diagonal, left) = (row[0], row[0] + omitted)
+                var lowest = left
+                row[0] = left
+                for place in other.indices {
+                    let sound = Int(other[place])
+                    let replaced = diagonal &+ Int(costs[start &+ sound])
+                    diagonal = row[place &+ 1]
+                    left = min(min(replaced, diagonal &+ omitted), left &+ Int(weights[sound]))
+                    row[place &+ 1] = left
+                    lowest = min(lowest, left)
                 }
                 if lowest > allowed { return 0 }
             }

@@ -105,6 +105,15 @@ struct PlainName: Sendable {
         Names.hasWord(text) || text.unicodeScalars.contains(where: \.isSyllable)
     }
 
+    /// True if two words have a related word in any place of another name.
+    func hasTwoWords(relatedTo other: PlainName) -> Bool {
+        var missing = 2
+        for place in terms.indices where missing > 0 && terms.count - place >= missing {
+            if other.terms.contains(where: { terms[place].word.isRelated(to: $0.word) }) { missing -= 1 }
+        }
+        return missing == 0
+    }
+
     func has(_ place: Place) -> Bool { terms.contains { $0.place == place } }
 
     /// Compares the words in one place with those in a place of another name. Returns nil if one name has none there.
@@ -117,8 +126,7 @@ struct PlainName: Sendable {
                 let parts = (own.isPart && place == .name ? 1 : 0) + (theirs.isPart && otherPlace == .name ? 1 : 0)
                 if parts > 0 {
                     let most = parts == 1 ? WordLikeness.same - 1 : WordLikeness.weak
-                    likeness = WordLikeness(
-                        percent: min(likeness.percent, most), anchored: min(likeness.anchored, most))
+                    (likeness.percent, likeness.anchored) = (min(likeness.percent, most), min(likeness.anchored, most))
                 }
                 if own.isPart || theirs.isPart { likeness.isExact = false }
                 if best == nil { best = likeness } else { best?.improve(by: likeness) }

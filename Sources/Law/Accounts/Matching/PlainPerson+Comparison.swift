@@ -42,7 +42,7 @@ extension PlainPerson {
         let words = [(PersonFact.surname, best.surname), (.name, best.name), (.patronymic, best.patronymic)]
         for case (let fact, let word?) in words where !word.isInitial {
             let isSame = word.isExact && (!best.isCrossed || fact == .patronymic)
-            facts.append((fact, isSame ? .same : word.percent >= WordLikeness.near ? .near : .different))
+            facts.append((fact, isSame ? .same : word.isSimilar ? .near : .different))
         }
         let initials = words.compactMap(\.1).filter(\.isInitial)
         if !initials.isEmpty { facts.append((.initials, initials.allSatisfy { $0.percent > 0 } ? .same : .different)) }
@@ -60,7 +60,7 @@ extension PlainPerson {
     }
 
     /// Returns the agreement with the most points. Exchanged places count only if no word then differs.
-    private func bestAgreement(with card: PlainPerson) -> NameAgreement? {
+    func bestAgreement(with card: PlainPerson) -> NameAgreement? {
         var best: NameAgreement?
         forEachAgreement(with: card) { agreement in
             let words = [agreement.surname, agreement.name].compactMap { $0?.percent }

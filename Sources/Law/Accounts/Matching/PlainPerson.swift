@@ -16,6 +16,8 @@ package struct PlainPerson: Sendable {
     let names: [PlainName]
     /// Initials that a question gives instead of first name and patronymic (`PlainWord.initials`); 0 for none.
     let initials: (name: UInt64, patronymic: UInt64)
+    /// True if the person has one name, and the other field says so: `Suharjono -`.
+    private let hasSingleName: Bool
     let birth: PlainBirth
     let papers: [PaperNumber]
     /// Hashes of the names of an organisation. A question with only a surname can mean an organisation, too.
@@ -30,6 +32,8 @@ package struct PlainPerson: Sendable {
         initials = present?.removeInitialsForComparison() ?? (0, 0)
         let all = [present, party.documentName].compactMap(\.self) + party.previousNames.prefix(Self.maxValues)
         names = party.isEntity ? [] : PlainName.divisions(of: all)
+        let isFilled = present.map { !$0.surname.isEmpty && !$0.name.isEmpty } ?? false
+        hasSingleName = isFilled && initials == (0, 0) && Self.wordCount(of: names) == 1
         birth = PlainBirth(party, year: year)
         papers = Array(party.paperNumbers.prefix(Self.maxValues))
         let alone = party.name.flatMap { $0.name.isEmpty && $0.patronymic.isEmpty ? [$0.surname] : nil } ?? []
@@ -43,12 +47,18 @@ package struct PlainPerson: Sendable {
     package static func forgetWords() { PlainWord.emptyCache() }
 
     /// The number of surname, first name and patronymic that can be compared. Initials do not count.
-    package var wordCount: Int { names.map { [.surname, .name, .patronymic].count(where: $0.has) }.max() ?? 0 }
+    package var wordCount: Int { Self.wordCount(of: names) }
+
+    private static func wordCount(of names: [PlainName]) -> Int {
+        names.reduce(0) { most, name in
+            max(most, (name.has(.surname) ? 1 : 0) + (name.has(.name) ? 1 : 0) + (name.has(.patronymic) ? 1 : 0))
+        }
+    }
 
     /// True if the facts are enough to fit a card.
     package var isSearchable: Bool {
         if number != nil || !papers.isEmpty || isEntity && !entityNames.isEmpty { return true }
-        return wordCount > 1 || wordCount == 1 && (birth.isStated || initials != (0, 0))
+        return hasSingleName || wordCount > 1 || wordCount == 1 && (birth.isStated || initials != (0, 0))
     }
 
     /// Returns how well a card fits this question. Different IINs are not considered: `WatchList` knows those of all
@@ -59,7 +69,11 @@ package struct PlainPerson: Sendable {
         let paper = paperAgreement(with: card)
         if paper == .same { return .close }
         let born = birth.agreement(with: card.birth)
-        var best = paper == .near && !(born == .different && hasOtherName(than: card)) ? PersonFit.loose : .none
+        let isByDigits =
+            paper == .near && (hasTellingDigits(of: card) || born != .different || !hasOtherName(than: card))
+        var best = isByDigits || born != .different && sharesSingleName(with: card) ? PersonFit.loose : .none
+        // Without an agreeing birth, two words must agree. Most candidates end here, before any distance is measured.
+        if born <= .missing, initials == (0, 0), !hasTwoWords(relatedTo: card) { return best }
         let isOtherSex = sex != nil && card.sex != nil && sex != card.sex
         // Only beside the same date can other facts outweigh another surname.
         forEachAgreement(with: card, leastOfSurname: born >= .firstOfYear ? 0 : WordLikeness.weak) { agreement in
@@ -72,23 +86,39 @@ package struct PlainPerson: Sendable {
     /// Compares the identity documents. Only a number that is no filler, of the same state, is `.same`.
     func paperAgreement(with card: PlainPerson) -> SoughtPerson.Agreement {
         guard !papers.isEmpty, !card.papers.isEmpty else { return .missing }
-        let isOtherState = citizenship != nil && card.citizenship != nil && citizenship != card.citizenship
-        if !isOtherState, papers.contains(where: { own in !own.isFiller && card.papers.contains { $0.key == own.key } })
+
+        if !isOfOtherState(than: card),
+            papers.contains(where: { own in !own.isFiller && card.papers.contains { $0.key == own.key } })
         {
             return .same
         }
         return papers.contains { own in card.papers.contains { $0.digits == own.digits } } ? .near : .different
     }
 
-    private func hasOtherName(than card: PlainPerson) -> Bool {
-        var (isCompared, isSimilar) = (false, false)
-        forEachAgreement(with: card) { agreement in
-            for word in [agreement.surname, agreement.name].compactMap(\.self) where !word.isInitial {
-                isCompared = true
-                isSimilar = isSimilar || word.percent >= WordLikeness.near
+    /// False for the digits of a filler or of another state's document, which strangers share.
+    private func hasTellingDigits(of card: PlainPerson) -> Bool {
+        !isOfOtherState(than: card)
+            && papers.contains { own in
+                !own.isFiller && card.papers.contains { !$0.isFiller && $0.digits == own.digits }
             }
-        }
-        return isCompared && !isSimilar
+    }
+
+    private func isOfOtherState(than card: PlainPerson) -> Bool {
+        citizenship != nil && card.citizenship != nil && citizenship != card.citizenship
+    }
+
+    private func hasTwoWords(relatedTo card: PlainPerson) -> Bool {
+        names.contains { own in card.names.contains(where: own.hasTwoWords(relatedTo:)) }
+    }
+
+    private func hasOtherName(than card: PlainPerson) -> Bool {
+        bestAgreement(with: card).map { [$0.surname, $0.name].contains { $0?.isSimilar == false } } ?? false
+    }
+
+    /// True if the card has the one name of this question, and no other.
+    private func sharesSingleName(with card: PlainPerson) -> Bool {
+        guard hasSingleName, card.wordCount == 1, let best = bestAgreement(with: card) else { return false }
+        return (best.surname ?? best.name)?.anchored ?? 0 >= WordLikeness.strong
     }
 
     /// Calls `body` for each division of both names, also with surname and first name exchanged.

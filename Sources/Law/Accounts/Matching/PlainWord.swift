@@ -2,34 +2,6 @@ import Alphabets
 import Law
 import Synchronization
 
-/// How much two words, or two parts of names, resemble each other.
-struct WordLikeness: Sendable {
-    /// The lowest `percent` of words that differ only as the usual spellings of one name do (`Names.spell`).
-    static let same = 100
-    /// The lowest `percent` that few other names reach.
-    static let strong = 80
-    /// The lowest `percent` of a word with a mistake.
-    static let near = 68
-    /// The lowest `percent` that does not contradict. Some languages are spelled far from their sound.
-    static let weak = 55
-    /// The lowest `percent` that does not contradict beside the same birthday.
-    static let faint = 40
-
-    var percent = 0
-    /// The highest `percent` of words that share an anchor. Only such words can be found by an index.
-    var anchored = 0
-    /// True if the words are equal up to alphabet.
-    var isExact = false
-    /// True if the question has only an initial.
-    var isInitial = false
-
-    /// Keeps the better of each value.
-    mutating func improve(by other: WordLikeness) {
-        (percent, anchored) = (max(percent, other.percent), max(anchored, other.anchored))
-        isExact = isExact || other.isExact
-    }
-}
-
 /// A word of a name, prepared for comparison. Persons share the objects of equal words, because ICU is slow.
 final class PlainWord: Sendable {
     private struct Text: Hashable {
@@ -93,7 +65,7 @@ final class PlainWord: Sendable {
     }
 
     /// Endings of surnames, each with a number that its spellings share.
-    private static let surnameEndings = endings(["ova eva", "ov ev of ef", "skaia Ckaia ska Cka", "ski Cki"])
+    private static let surnameEndings = endings(["ova eva", "ov ev", "skaia Ckaia ska Cka", "ski Cki"])
     private static let patronymicEndings = endings(["oviT eviT ovna evna iniTna iTna uli ulu kizi gizi ogli oglu ugli"])
 
     private static func endings(_ groups: [String]) -> [(sounds: [NameSound], number: UInt8)] {
@@ -130,42 +102,70 @@ final class PlainWord: Sendable {
         if spelling == other.spelling {
             return WordLikeness(percent: WordLikeness.same, anchored: WordLikeness.same, isExact: exact == other.exact)
         }
-        let hasSameSound = anchors[0] == other.anchors[0]
-        var percent = hasSameSound ? WordLikeness.strong : likenessByOneMistake(to: other)
-        let penalty = ending == other.ending ? 1 : 12
-        forEachReading { own in
-            other.forEachReading { theirs in
-                let least = max(percent, WordLikeness.faint) + penalty
-                percent = max(percent, SoundDistance.percent(own, theirs, least: least) - penalty)
+        let hasOneMistake = hasOneMistake(against: other)
+        let isShort = max(bytes[0], other.bytes[0]) < 4
+        var percent = !hasOneMistake ? 0 : isShort ? WordLikeness.weak : WordLikeness.mistyped
+        if anchors[0] == other.anchors[0] { percent = WordLikeness.strong }
+        percent = likenessOfReadings(to: other, above: max(percent, WordLikeness.faint - 1)) ?? percent
+        return WordLikeness(
+            percent: percent, anchored: sharesAnchor(with: other) ? percent : 0, hasOneMistake: hasOneMistake)
+    }
+
+    /// True if the words share an anchor or differ by one mistake. This test is much faster than `likeness`.
+    func isRelated(to other: PlainWord) -> Bool { sharesAnchor(with: other) || hasOneMistake(against: other) }
+
+    private func sharesAnchor(with other: PlainWord) -> Bool {
+        for place in 0..<anchors.scalarCount {
+            if anchors[place] == 0 { break }
+            if any(other.anchors .== anchors[place]) { return true }
+        }
+        return false
+    }
+
+    /// Returns the percent of the best pair of readings; nil unless it is above `floor`.
+    private func likenessOfReadings(to other: PlainWord, above floor: Int) -> Int? {
+        let (ownBytes, theirBytes) = (bytes, other.bytes)
+        let own = ownBytes.span
+        let theirs = theirBytes.span
+        let (ownFirst, theirFirst) = (1 + Int(own[0]), 1 + Int(theirs[0]))
+        var (best, ownAt) = (floor, ownFirst)
+        while ownAt < own.count {
+            let ownEnd = ownAt + 1 + Int(own[ownAt])
+            var theirAt = theirFirst
+            while theirAt < theirs.count {
+                let theirEnd = theirAt + 1 + Int(theirs[theirAt])
+                // Among many readings, one resembles a stranger's by chance. So all but the likeliest cost a little.
+                let penalty =
+                    (ending == other.ending ? 1 : 12) + (ownAt > ownFirst ? 4 : 0) + (theirAt > theirFirst ? 4 : 0)
+                if best + penalty < 100 {
+                    let percent = SoundDistance.percent(
+                        own.extracting(ownAt + 1..<ownEnd), theirs.extracting(theirAt + 1..<theirEnd),
+                        least: best + penalty)
+                    best = max(best, percent - penalty)
+                }
+                theirAt = theirEnd
             }
+            ownAt = ownEnd
         }
-        guard percent >= WordLikeness.faint else { return WordLikeness() }
-        let isAnchored = anchors.indices.contains { anchors[$0] != 0 && any(other.anchors .== anchors[$0]) }
-        return WordLikeness(percent: percent, anchored: isAnchored ? percent : 0)
+        return best > floor ? best : nil
     }
 
-    private var wideKey: ArraySlice<UInt8> { bytes[1..<1 + Int(bytes[0])] }
-
-    private func forEachReading(_ body: (ArraySlice<UInt8>) -> Void) {
-        var at = 1 + Int(bytes[0])
-        while at < bytes.count {
-            let end = at + 1 + Int(bytes[at])
-            body(bytes[at + 1..<end])
-            at = end
+    /// True if one letter of the wide key was mistyped, omitted, added or moved.
+    private func hasOneMistake(against other: PlainWord) -> Bool {
+        let (one, two) = (bytes, other.bytes)
+        var (start, oneLast, twoLast) = (1, Int(one[0]), Int(two[0]))
+        guard max(oneLast, twoLast) > 1, abs(oneLast - twoLast) < 2 else { return false }
+        while start <= min(oneLast, twoLast), one[start] == two[start] { start += 1 }
+        while start <= min(oneLast, twoLast), one[oneLast] == two[twoLast] {
+            (oneLast, twoLast) = (oneLast - 1, twoLast - 1)
         }
-    }
-
-    /// Rates a letter that was mistyped, omitted, added or moved. It easily makes another name of a short word.
-    private func likenessByOneMistake(to other: PlainWord) -> Int {
-        var (one, two) = (wideKey, other.wideKey)
-        let length = max(one.count, two.count)
-        guard length > 1, abs(one.count - two.count) < 2 else { return 0 }
-        while let first = one.first, first == two.first { (one, two) = (one.dropFirst(), two.dropFirst()) }
-        while let last = one.last, last == two.last { (one, two) = (one.dropLast(), two.dropLast()) }
-        let isOneMistake =
-            one.count == two.count
-            ? one.dropFirst() == two.dropLast() || one.dropLast() == two.dropFirst() : one.isEmpty || two.isEmpty
-        return !isOneMistake ? 0 : length > 3 ? WordLikeness.near : WordLikeness.weak
+        if oneLast != twoLast || start >= oneLast { return start >= max(oneLast, twoLast) }
+        var (isMovedBack, isMovedOn) = (true, true)
+        for place in start..<oneLast where isMovedBack || isMovedOn {
+            isMovedBack = isMovedBack && one[place] == two[place + 1]
+            isMovedOn = isMovedOn && one[place + 1] == two[place]
+        }
+        return isMovedBack || isMovedOn
     }
 }
 

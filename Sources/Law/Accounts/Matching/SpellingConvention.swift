@@ -37,7 +37,7 @@ struct SpellingConvention: Sendable {
     /// Rules that apply where a convention has none. Any other letter is the sign of its sound.
     private static let common =
         "shtch=S shch=S chtch=S sch=S tch=T dzh=Z dj=Z zh=Z kh=h gh=g sh=S ch=T ts=C tc=C tz=C ph=f th=t ck=k c+=s c=k "
-        + "q=k x=ks w=v j=Z ou=u y=i"
+        + "q=k x=ks w=v j=Z ou=u y=i off$=ov eff$=ev"
 
     /// Rules by their first letter. The first one that fits applies.
     private let rules: [[Rule]]
