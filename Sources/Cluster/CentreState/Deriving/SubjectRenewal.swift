@@ -6,8 +6,8 @@ import Vault
 /// Finds and groups the subjects of a record after a release has changed the name keys or the rules about persons.
 ///
 /// The first card of a subject keeps it if its wide keys are unchanged. Any other card whose statement has another hash
-/// gets another subject. The rulings of officials and the restrictions about
-/// the former subject hold for the new one, and the former number leads to it. Destroyed persons keep their subjects.
+/// gets another subject. The rulings of officials and the restrictions about the former subject hold for the new one,
+/// and the former number leads to it. Destroyed persons keep their subjects.
 struct SubjectRenewal: ApplyComponent {
     let apply: CentreApply
 

@@ -83,7 +83,8 @@ extension PersonFacts {
         isByOwnWords = own.isByOwnWords
         if surnames.allSatisfy(own.surnames.contains), names.allSatisfy(own.names.contains),
             fathers.allSatisfy(own.fathers.contains), exact.surnames.allSatisfy(own.exact.surnames.contains),
-            exact.names.allSatisfy(own.exact.names.contains), exact.fathers.allSatisfy(own.exact.fathers.contains)
+            exact.names.allSatisfy(own.exact.names.contains), exact.fathers.allSatisfy(own.exact.fathers.contains),
+            exact.marks.allSatisfy(own.exact.marks.contains)
         {
             return nil
         }

@@ -7,6 +7,8 @@ struct ExactNames<Key: Hashable & Sendable>: Hashable, Sendable {
     var surnames: [Key] = []
     var names: [Key] = []
     var fathers: [Key] = []
+    /// One key for surname and first name together, if both are Cyrillic (`Names.cyrillicMarks`).
+    var marks: [Key] = []
 
     var isEmpty: Bool { surnames.isEmpty && names.isEmpty && fathers.isEmpty }
 
@@ -14,6 +16,7 @@ struct ExactNames<Key: Hashable & Sendable>: Hashable, Sendable {
         for key in other.surnames where !surnames.contains(key) { surnames.append(key) }
         for key in other.names where !names.contains(key) { names.append(key) }
         for key in other.fathers where !fathers.contains(key) { fathers.append(key) }
+        for key in other.marks where !marks.contains(key) { marks.append(key) }
     }
 
     /// True if both persons state a part of the name, and no key of it is common.
@@ -27,13 +30,14 @@ struct ExactNames<Key: Hashable & Sendable>: Hashable, Sendable {
         func agree(_ own: [Key], _ theirs: [Key]) -> Bool {
             own.isEmpty && theirs.isEmpty || own.contains(where: theirs.contains)
         }
+        if differs(from: other, in: \.marks) { return false }
         return isEmpty || other.isEmpty || agree(surnames, other.surnames) && agree(names, other.names)
             || agree(surnames, other.names) && agree(names, other.surnames)
     }
 
     /// True if two of these persons differ in a part of the name that this person lacks.
     func cannotChoose(among others: Set<Self>) -> Bool {
-        let parts: [(Self) -> [Key]] = [\.surnames, \.names, \.fathers]
+        let parts: [(Self) -> [Key]] = [\.surnames, \.names, \.fathers, \.marks]
         return parts.contains { part in
             part(self).isEmpty && others.contains { one in others.contains { one.differs(from: $0, in: part) } }
         }

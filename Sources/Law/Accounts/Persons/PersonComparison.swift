@@ -107,12 +107,16 @@ extension PersonGroup {
             different: hasOtherPaper(than: other))
         let hasSurnames = !surnames.isEmpty && !other.surnames.isEmpty
         let hasNames = !names.isEmpty && !other.names.isEmpty
+        let hasOtherSurname = exact.differs(from: other.exact, in: \.surnames)
+        let hasOtherName = exact.differs(from: other.exact, in: \.names)
+        // The marks do not tell which of the two names differs.
+        let hasOtherMarks = !hasOtherSurname && !hasOtherName && exact.differs(from: other.exact, in: \.marks)
         note(
-            .surname, same: sharesSurname(with: other) && !exact.differs(from: other.exact, in: \.surnames),
+            .surname, same: sharesSurname(with: other) && !hasOtherSurname && !hasOtherMarks,
             similar: hasNearSurname(to: other) || hasSurnames && hasSameName(as: other) && !sharesName(with: other),
             different: hasSurnames)
         note(
-            .name, same: sharesName(with: other) && !exact.differs(from: other.exact, in: \.names),
+            .name, same: sharesName(with: other) && !hasOtherName && !hasOtherMarks,
             similar: hasNearName(to: other), different: hasNames)
         note(
             .patronymic, same: sharesFather(with: other) && !exact.differs(from: other.exact, in: \.fathers),

@@ -49,14 +49,17 @@ package struct PersonFacts: Hashable, Sendable {
             names.append(own)
             nameParts.append(own.isEmpty ? [] : Self.parts(of: first))
             fathers.append(Self.key(patronymic, Names.father))
+            let texts = Self.texts(ofSurname: name.surname, besides: [first, patronymic])
+            let marks = [texts[texts.count - 1], first].filter(Names.hasWord).compactMap(Names.cyrillicMarks)
             exact.append(
                 ExactNames(
-                    surnames: Self.exactSurnames(name.surname, besides: [first, patronymic]),
-                    names: Self.key(first, Names.exact), fathers: Self.key(patronymic, Names.exactFather)))
+                    surnames: texts.map(Names.exact).filter { !$0.isEmpty },
+                    names: Self.key(first, Names.exact), fathers: Self.key(patronymic, Names.exactFather),
+                    marks: marks.count == 2 ? [marks.sorted().joined(separator: "|")] : []))
         }
         self.exact = ExactNames(
             surnames: Self.values(exact.map(\.surnames)), names: Self.values(exact.map(\.names)),
-            fathers: Self.values(exact.map(\.fathers)))
+            fathers: Self.values(exact.map(\.fathers)), marks: Self.values(exact.map(\.marks)))
         self.surnames = Self.values(surnames)
         self.names = Self.values(names)
         self.nameParts = Self.values(nameParts)
@@ -108,16 +111,16 @@ package struct PersonFacts: Hashable, Sendable {
         return [whole] + halves.filter { !known.contains($0) }
     }
 
-    /// Returns the narrow keys of a surname: as it is, and without the other names if its field repeats them. A half of
-    /// a joint surname is another name.
-    private static func exactSurnames(_ text: String, besides others: [String]) -> [String] {
+    /// Returns a surname as it is, and without the other names if its field repeats them. A half of a joint surname is
+    /// another name.
+    private static func texts(ofSurname text: String, besides others: [String]) -> [String] {
         var texts = [text]
         if text.utf8.contains(UInt8(ascii: " ")) {
             let known = others.flatMap { $0.split(separator: " ") }.map { Names.spell(String($0)) }
             texts.append(
                 text.split(separator: " ").filter { !known.contains(Names.spell(String($0))) }.joined(separator: " "))
         }
-        return texts.map(Names.exact).filter { !$0.isEmpty }
+        return texts
     }
 
     private static func first(_ values: [String]) -> [String] {

@@ -147,7 +147,8 @@ package enum Persons {
         }
         var names: [Int: Set<ExactNames<UInt32>>] = [:]
         for (one, other) in pairs {
-            for (card, fitted) in [(one, other), (other, one)] where persons[card].exact.fathers.isEmpty {
+            for (card, fitted) in [(one, other), (other, one)]
+            where persons[card].exact.fathers.isEmpty || persons[card].exact.marks.isEmpty {
                 names[card, default: []].insert(persons[fitted].exact)
             }
         }

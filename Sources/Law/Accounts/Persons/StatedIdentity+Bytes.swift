@@ -1,4 +1,4 @@
-/// Bytes of a `StatedIdentity`: some 145 for a usual card. The first byte is the version, the second says which facts
+/// Bytes of a `StatedIdentity`: some 150 for a usual card. The first byte is the version, the second says which facts
 /// follow. Version 1 has no digits of papers and no narrow keys of names.
 extension StatedIdentity {
     package enum Damage: Error, Hashable, Sendable {
@@ -60,7 +60,7 @@ extension StatedIdentity {
             bytes.append(birth.isFirstOfYear ? 1 : 0)
         }
         add(paperDigits) { add($0) }
-        for keys in [exact.surnames, exact.names, exact.fathers] { add(keys) { add($0) } }
+        for keys in [exact.surnames, exact.names, exact.fathers, exact.marks] { add(keys) { add($0) } }
         if let death { add(death ^ Self.mask(of: bytes, hash: hash)) }
         return bytes
     }
@@ -75,7 +75,7 @@ extension StatedIdentity {
         }
         add(papers)
         add(paperDigits)
-        for keys in [exact.surnames, exact.names, exact.fathers] { add(keys) }
+        for keys in [exact.surnames, exact.names, exact.fathers, exact.marks] { add(keys) }
         return bytes
     }
 
@@ -105,7 +105,8 @@ extension StatedIdentity {
         if version > 1 {
             paperDigits = try reader.integers()
             exact = ExactNames(
-                surnames: try reader.integers(), names: try reader.integers(), fathers: try reader.integers())
+                surnames: try reader.integers(), names: try reader.integers(), fathers: try reader.integers(),
+                marks: try reader.integers())
         }
         if flags & Flag.death != 0 {
             let masked: UInt16 = try reader.integer()

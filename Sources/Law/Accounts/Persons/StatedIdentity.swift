@@ -65,7 +65,7 @@ package struct StatedIdentity: Hashable, Sendable {
         fathers = facts.fathers.map { Word($0, hash: hash) }.sorted()
         exact = ExactNames(
             surnames: hashes(facts.exact.surnames), names: hashes(facts.exact.names),
-            fathers: hashes(facts.exact.fathers))
+            fathers: hashes(facts.exact.fathers), marks: hashes(facts.exact.marks))
         births = facts.births.map { Birth($0, hash: hash) }.sorted()
         sex = code(.sex, facts.sex)
         citizenship = code(.country, facts.citizenship)

@@ -38,8 +38,7 @@ extension PartyIdentity.Name {
     /// True if the names are equal up to their alphabet.
     package func isEqual(to other: Self) -> Bool {
         let fathers = [patronymic, other.patronymic].filter(Names.hasWord).map(Names.exactFather).filter { !$0.isEmpty }
-        return Set(fathers).count < 2 && Names.exact(surname) == Names.exact(other.surname)
-            && Names.exact(name) == Names.exact(other.name)
+        return Set(fathers).count < 2 && Names.areEqual(surname, other.surname) && Names.areEqual(name, other.name)
     }
 
     /// True if a mistake in spelling can explain the difference.

@@ -9,10 +9,36 @@ extension Names {
     ///
     /// The key is the name in plain Latin letters (BGN/PCGN), without accents, blanks and punctuation. A Kazakh letter
     /// reads like its Russian stand-in. Latin letters do not distinguish Е, Ё and Э, nor И, Й and Ы after a vowel, and
-    /// have no soft sign. So the key cannot either.
+    /// have no soft sign. So the key cannot either, and `cyrillicMarks` does.
     package static func exact(_ name: String) -> String {
         let letters = transliterated(name)
         return isMissing(name, letters: letters) ? "" : text(withoutGlides(letters))
+    }
+
+    /// True if two names are equal up to alphabet.
+    package static func areEqual(_ one: String, _ other: String) -> Bool {
+        exact(one) == exact(other) && Set([one, other].compactMap(cyrillicMarks)).count < 2
+    }
+
+    /// Returns the letters of a Cyrillic name that `exact` merges with others. Two Cyrillic names are equal only if
+    /// these letters are equal, too: Аида is not Айда, and Панков is not Паньков. Nil for a name in another alphabet.
+    package static func cyrillicMarks(_ name: String) -> String? {
+        let letters = unmixed(name).unicodeScalars.filter(Letters.isLetter).map { letter in
+            ("А"..."Я").contains(letter) ? Unicode.Scalar(letter.value + 32) ?? letter : letter
+        }
+        guard letters.allSatisfy({ (0x400...0x52F).contains($0.value) }) else { return nil }
+        var marks = String.UnicodeScalarView()
+        for (place, letter) in letters.enumerated() {
+            switch letter {
+            case "э", "й", "ы", "ц", "щ": marks.append(letter)
+            case "ь", "ъ":
+                // Russian writes the Л of Kazakh names with a soft sign: Асель is Әсел.
+                let isBeforeVowel = place + 1 < letters.count && "еёиоюя".unicodeScalars.contains(letters[place + 1])
+                if isBeforeVowel || place == 0 || letters[place - 1] != "л" { marks.append("ь") }
+            default: continue
+            }
+        }
+        return String(marks)
     }
 
     /// Returns the narrow key of the father's name in a patronymic. Болатұлы, Болатович and Болатовна have the same.
