@@ -47,6 +47,31 @@ struct ListPagesTests {
         #expect(!check.results.contains { $0.isChecked })
     }
 
+    @Test func aRowIsClearedOnlyUnderAllItsNames() throws {
+        let rows = try PersonList.rows(in: Array("Surname;First name;Former surname\nKim;Anna;Li".utf8))
+        var check = PersonListCheck(rows, basis: "case 1", purpose: "check", batch: 1)
+        check.add(WantedListAnswer(rows: [Self.clear], freshness: []))
+        #expect(check.results[0].wanted == nil && check.nextRequest()?.rows.map(\.surname) == ["Li"])
+        let entry = SubjectAnswer.Account(type: "3", number: "3/2026/00000007", state: "WANTED")
+        let hit = WantedListAnswer.Row(wanted: WantedAnswer(searches: [.init(entry, of: "17", isMeant: true)]))
+        check.add(WantedListAnswer(rows: [hit], freshness: []))
+        #expect(check.results.map { $0.wanted?.state } == [.wanted] && check.results[0].isChecked)
+    }
+
+    @Test(arguments: [(20, 500), (600, 100)]) func aRequestStaysBelowTheLimitOfTheNode(letters: Int, least: Int) throws
+    {
+        let name = String(repeating: "Ә", count: letters)
+        let row = PersonRow(
+            line: 1, label: "",
+            facts: [
+                .iin: "850707100017", .surname: name, .name: "Ержан", .patronymic: "Болатұлы", .birth: "1985-07-07",
+            ])
+        let check = PersonListCheck(Array(repeating: row, count: 600), basis: "case 1", purpose: "check")
+        let request = try #require(check.nextRequest())
+        #expect(
+            request.rows.count >= least && request.bytes.count <= Contract.Operation.checkWantedList.row.requestBytes)
+    }
+
     @Test(arguments: ["no-line", "timed-out"]) func onlyAnOfflineOfficeGetsTheRestOfAList(code: String) throws {
         let rows = try PersonList.rows(in: Array(String(repeating: "850707100017\n", count: 3).utf8))
         var check = PersonListCheck(rows, basis: "case 1", purpose: "check", batch: 1)

@@ -51,7 +51,7 @@ extension ProcessTests {
                 #expect(one["perhaps"][0]["accounts"][0]["substance"]["cards"].list.count == 1, "\(one)")
             }
             let alone = try centre.run(["person", "find", "--surname", "Дәуренов"] + Self.reasons)
-            #expect(alone.status == 1 && alone.errors.contains("Add the birth date"), "\(alone)")
+            #expect(alone.status == 64 && alone.errors.contains("Add the birth date"), "\(alone)")
 
             let questions = try centre.json(["person", "conflicts"]).list
             #expect(questions.map { $0["code"].text } == ["V110"])

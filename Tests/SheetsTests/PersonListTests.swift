@@ -42,6 +42,21 @@ struct PersonListTests {
         #expect(rows == ["Ким|Олег|Иванович|1985|45 09 118822", "Ли|Анна"])
     }
 
+    @Test(arguments: [
+        ("Фамилия;Имя;Прежняя фамилия\nКим;Анна;Ли, Пак", ["Ли|Анна", "Пак|Анна"]),
+        ("ФИО;Девичья фамилия\nКим Анна Ивановна;Ли", ["Ли|Анна|Ивановна"]),
+        ("Name;Maiden name\nAnna Kim;Li", ["Li|Kim", "Li|Anna"]),
+        ("ФИО;Прежние ФИО;Год рождения\nКим Анна;Ли Аня;1990", ["Ли Аня|1990"]),
+        ("ФИО;Full name\nКим Анна;Kim Anna", ["Kim Anna"]), ("ФИО;Прежняя фамилия\nКим Анна;не меняла", []),
+        ("ФИО;Паспорт;Удостоверение\nКим Анна;N0811223;041188220", ["Ким Анна|041188220"]),
+    ]) func eachOtherNameOrDocumentIsAFurtherQuestion(text: String, expected: [String]) throws {
+        let rows = try PersonList.rows(in: Array(text.utf8))
+        let questions = rows[0].alternatives.map { facts in
+            PersonRow.Fact.allCases.compactMap { facts[$0] }.joined(separator: "|")
+        }
+        #expect(questions == expected && rows.count == 1 && rows[0].faults.isEmpty)
+    }
+
     @Test func theColumnsThatWereNotComparedAreNamed() throws {
         let text = """
             №;ФИО;ИИН;Счёт;БИН;Место рождения;Дата выдачи паспорта;ФИО супруги;ИИН супруги;

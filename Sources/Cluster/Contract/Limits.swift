@@ -9,6 +9,8 @@ package enum Limits {
     package static let editionBytes = 6 * 1024 * 1024
     /// Request with a list of officers.
     package static let officerListBytes = 1024 * 1024
+    /// Request with a list of wanted checks. A row with all facts in Cyrillic has about 200 bytes.
+    package static let wantedListBytes = 1024 * 1024
     /// Time for which a node waits for the leader's answer to a list of officers, or to a consent.
     package static let longAnswerSeconds: Int64 = 540
     /// Bytes of one frame of a bundle.

@@ -5,6 +5,8 @@ enum PersonColumn: Hashable, Sendable {
     /// A number under a heading that names both kinds is `iin`.
     case iin, bin
     case surname, name, patronymic, fullName, birth, series, document, organisation
+    /// Names that the person had before.
+    case formerSurname, formerName, formerPatronymic, formerFullName
     /// A heading such as `Employee`: the full name, unless another column has the name.
     case holder
     /// A heading such as `Supplier`: the name of a person or of an organisation.
@@ -42,7 +44,8 @@ enum PersonColumn: Hashable, Sendable {
             return words.has(fathers) ? .related : isDate ? .birth : .unrelated
         }
         if words.has(details), !words.has(fullNames), !words.spell(shortFullNames, isPrefix: true) { return .unrelated }
-        if let name = nameColumn(words) { return name }
+        if let name = nameColumn(words) { return words.has(formerWords) ? former(name) : name }
+        if words.has(maidenWords) { return .formerSurname }
         if words.has(titles) { return .unknown }
         if words.has(places) { return .related }
         if words.has(seriesWords), !words.has(numberWords) { return .series }
@@ -58,7 +61,6 @@ enum PersonColumn: Hashable, Sendable {
         let hasSurname = words.has(surnames) || hasName && words.has(lastWords)
         let hasPatronymic = words.has(patronymics) || words.has(fathers) && hasName
         guard isFull || hasSurname || hasName || hasPatronymic else { return words.spell(initials) ? .name : nil }
-        if words.has(formerWords) { return .related }
         if words.has(parties) { return .party }
         if words.has(organisations) { return isFull || hasSurname ? .party : .organisation }
         if isFull { return words.has(fathers) && !hasSurname ? .related : .fullName }
@@ -68,7 +70,18 @@ enum PersonColumn: Hashable, Sendable {
         if hasPatronymic { return words.has(givenNames) && !words.has(fathers) ? .name : .patronymic }
         if words.has(givenNames) { return words.has(fullWords) ? .fullName : .name }
         // `Bank name` is no person's name.
-        return words.count == 1 || words.has(fullWords) || words.has(holders) ? .fullName : nil
+        let isPerson = words.count == (words.has(formerWords) ? 2 : 1) || words.has(fullWords) || words.has(holders)
+        return isPerson ? .fullName : nil
+    }
+
+    private static func former(_ column: PersonColumn) -> PersonColumn {
+        switch column {
+        case .surname: .formerSurname
+        case .name: .formerName
+        case .patronymic: .formerPatronymic
+        case .fullName: .formerFullName
+        default: .related
+        }
     }
 
     private typealias Words = HeadingWords.Vocabulary
@@ -103,7 +116,7 @@ enum PersonColumn: Hashable, Sendable {
     private static let fullNames = Words("фио таә жөні fio fullname")
     private static let shortFullNames = Words("фио таә")
     private static let fullWords = Words("полное full толық")
-    private static let surnames = Words("фамилия фамилиясы тегі surname* lastname familyname")
+    private static let surnames = Words("фамилия фамилии фамилиясы тегі surname* lastname familyname")
     private static let lastWords = Words("last family")
     private static let names = Words("имя аты есімі name names firstname givenname forename*")
     private static let givenNames = Words("имя аты есімі first given firstname givenname forename*")
@@ -112,7 +125,8 @@ enum PersonColumn: Hashable, Sendable {
     private static let initialWords = Words("инициалы initials")
     private static let initials = Words("ио инициалы initials")
     private static let surnameWithInitials = Words("фамилияио")
-    private static let formerWords = Words("прежн* предыдущ* девич* former previous maiden бұрынғы")
+    private static let formerWords = Words("прежн* предыдущ* девич* бывш* former previous maiden бұрынғы")
+    private static let maidenWords = Words("девичья maiden")
     private static let seriesWords = Words("серия сериясы series")
     private static let numberWords = Words("номер* нөмір* код number no id №")
     private static let documents = Words(

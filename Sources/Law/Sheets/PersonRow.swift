@@ -13,6 +13,8 @@ package struct PersonRow: Hashable, Sendable {
     /// The number, or else the name, or else the beginning of the row.
     package var label: String
     package var facts: [Fact: String] = [:]
+    /// Further questions about the same person, each with another name or document of the row.
+    package var alternatives: [[Fact: String]] = []
     /// Reasons why a part of the row cannot be compared. Such a row clears nobody.
     package var faults: [Labels] = []
     /// Headings of the cells that `facts` come from, and of the other filled cells.
@@ -52,8 +54,11 @@ private struct RowReader {
     private var others: [(number: String, column: Int)] = []
 
     private static let placeholders = Set(
-        ["", "нет", "бн", "нд", "нетданных", "отсутствует", "неизвестно", "жоқ", "na", "none", "null", "unknown"]
-            .map(LookAlikes.folded))
+        [
+            "", "нет", "бн", "нд", "нетданных", "отсутствует", "неизвестно", "жоқ", "na", "none", "null", "unknown",
+            "неменял", "неменяла", "неменялась", "неизменялась", "өзгермеген",
+        ]
+        .map(LookAlikes.folded))
 
     init(_ source: SheetRow, _ table: PersonTable) {
         (self.source, self.table) = (source, table)
@@ -74,6 +79,7 @@ private struct RowReader {
         readBirth()
         readDocument()
         readOrganisation()
+        readAlternatives()
         if source.enclosesRows { row.faults.append(Self.joinedRows) }
         let hasNames = filled.contains { column in
             table.unheadedNames.contains(column) && PersonTable.resemblesName(source.cells[column].text, words: 1)
@@ -112,7 +118,8 @@ private struct RowReader {
 
     private mutating func note(_ fault: Labels, at column: Int) {
         let cell = "\(table.title(of: column)) «\(source.cells[column].shown.excerpt)»: "
-        row.faults.append(Labels(en: cell + fault.en, kk: cell + fault.kk, ru: cell + fault.ru))
+        let text = Labels(en: cell + fault.en, kk: cell + fault.kk, ru: cell + fault.ru)
+        if !row.faults.contains(text) { row.faults.append(text) }
     }
 
     private mutating func set(_ fact: PersonRow.Fact, _ value: String, from column: Int) {
@@ -146,16 +153,19 @@ private struct RowReader {
         }
     }
 
+    private mutating func name(at column: Int) -> String? {
+        guard let text = text(at: column, as: .name) else { return nil }
+        if text.contains("?") { note(Self.lostLetters, at: column) }
+        guard text.hasPrefix("#") else { return text }
+        note(Self.formulaError, at: column)
+        return nil
+    }
+
     private mutating func readName() {
         var parts: [PersonColumn: (text: String, column: Int)] = [:]
         for meaning in [PersonColumn.surname, .name, .patronymic, .fullName, .party] {
             if meaning == .party, !parts.isEmpty || row.facts[.iin] == nil { break }
-            guard let column = columns(meaning).first, var text = text(at: column, as: .name) else { continue }
-            if text.contains("?") { note(Self.lostLetters, at: column) }
-            if text.hasPrefix("#") {
-                note(Self.formulaError, at: column)
-                continue
-            }
+            guard let column = columns(meaning).first, var text = name(at: column) else { continue }
             if let number = row.facts[.iin], text.contains(number) {
                 let words = text.replacing(number, with: " ").split { $0.isWhitespace || ",:()".contains($0) }
                 text = words.filter { PersonColumn(heading: String($0)) != .iin }.joined(separator: " ")
@@ -196,17 +206,84 @@ private struct RowReader {
         }
     }
 
-    private mutating func readDocument() {
-        guard let column = columns(.document).first, let number = text(at: column, as: .text) else { return }
-        guard !ListedNumbers.isRounded(number) else { return note(Self.roundedNumber, at: column) }
+    private mutating func document(at column: Int) -> String? {
+        guard let number = text(at: column, as: .text) else { return nil }
         // Such a column can name the kind of document instead.
-        guard number.contains(where: \.isNumber) else { return }
+        guard ListedNumbers.isRounded(number) else { return number.contains(where: \.isNumber) ? number : nil }
+        note(Self.roundedNumber, at: column)
+        return nil
+    }
+
+    private mutating func readDocument() {
+        let numbers = columns(.document).compactMap { column in document(at: column).map { ($0, column) } }
+        guard let (number, column) = numbers.first else { return }
         var series = ""
         if let place = columns(.series).first, let text = text(at: place, as: .text) {
             series = text + " "
             used.insert(place)
         }
         set(.document, series + number, from: column)
+    }
+
+    /// Adds a question for each former name, second spelling and further document of a person.
+    private mutating func readAlternatives() {
+        guard row.facts[.bin] == nil, row.facts[.organisation] == nil else { return }
+        var all = names(in: [.formerSurname, .formerName, .formerPatronymic, .formerFullName])
+        all += names(in: [.surname, .name, .patronymic, .fullName])
+        for column in columns(.document) where !used.contains(column) {
+            guard let number = document(at: column) else { continue }
+            all.append(row.facts.merging([.document: number]) { $1 })
+            used.insert(column)
+        }
+        var seen: Set = [row.facts]
+        all = all.filter { seen.insert($0).inserted }
+        if !row.canBeAsked, !all.isEmpty { row.facts = all.removeFirst() }
+        if all.count > Self.mostAlternatives { row.faults.append(Self.tooManyNames) }
+        row.alternatives = Array(all.prefix(Self.mostAlternatives))
+    }
+
+    /// Returns the row's facts with each name from the columns that were not compared yet.
+    ///
+    /// - Parameter meanings: columns of the surname, first name, patronymic and full name.
+    private mutating func names(in meanings: [PersonColumn]) -> [[PersonRow.Fact: String]] {
+        var values: [[String]] = meanings.map { _ in [] }
+        for (place, meaning) in meanings.enumerated() {
+            for column in columns(meaning) where !used.contains(column) {
+                guard let text = name(at: column) else { continue }
+                // A comma in a full name follows the surname.
+                let parts = text.split { ";/".contains($0) || $0 == "," && place < 3 }
+                values[place] += parts.map { Blanks.trimmed(String($0)) }.filter { !$0.isEmpty }
+                used.insert(column)
+            }
+        }
+        let wholeNames = values[3].filter { $0.contains(" ") }
+        values[0] += values[3].filter { !$0.contains(" ") }
+        let changes = (0..<(values[..<3].map(\.count).max() ?? 0)).prefix(Self.mostAlternatives + 1).flatMap { place in
+            let parts = values[..<3].map { place < $0.count ? $0[place] : nil }
+            return renamed(surname: parts[0], name: parts[1], patronymic: parts[2])
+        }
+        let nameless = row.facts.filter { ![.surname, .name, .patronymic].contains($0.key) }
+        return changes + wholeNames.map { nameless.merging([.surname: $0]) { $1 } }
+    }
+
+    /// Returns the row's facts with parts of the name replaced. A full name in one cell can begin or end with the
+    /// surname, so it can give two results.
+    private func renamed(surname: String?, name: String?, patronymic: String?) -> [[PersonRow.Fact: String]] {
+        var readings = [row.facts]
+        if row.facts[.name] == nil, let full = row.facts[.surname] {
+            let words = full.split { $0.isWhitespace || $0 == "," }.map(String.init)
+            if let last = words.last, words.count > 1 {
+                let orders = Names.isPatronymic(last) ? [words] : [words, [last] + words.dropLast()]
+                readings = orders.map { order in
+                    var facts = row.facts
+                    (facts[.surname], facts[.name]) = (order[0], order[1])
+                    if order.count > 2 { facts[.patronymic] = order[2...].joined(separator: " ") }
+                    return facts
+                }
+            }
+        }
+        let parts: [PersonRow.Fact: String?] = [.surname: surname, .name: name, .patronymic: patronymic]
+        return readings.map { $0.merging(parts.compactMapValues(\.self)) { $1 } }
     }
 
     /// Reads a row as an organisation only if it names no person, because a list of staff also names the employer.
@@ -250,6 +327,11 @@ private struct RowReader {
         }
     }
 
+    private static let mostAlternatives = 12
+    private static let tooManyNames = Labels(
+        en: "The row has too many other names and documents. Divide it into several rows.",
+        kk: "Жолда басқа аты-жөндер мен құжаттар тым көп. Оны бірнеше жолға бөліңіз.",
+        ru: "В строке слишком много других имён и документов. Разделите её на несколько строк.")
     private static let wrongNumber = Labels(
         en: "This is not a valid number for this row. Compare it with the document, and format the column as text.",
         kk: "Бұл осы жол үшін жарамды нөмір емес. Құжатпен салыстырып, бағанға мәтіндік пішім беріңіз.",

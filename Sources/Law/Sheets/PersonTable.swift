@@ -103,6 +103,12 @@ struct PersonTable {
         let width = max(headings.count, rows.map(\.cells.count).max() ?? 0)
         columns = (0..<width).map { $0 < headings.count ? PersonColumn(heading: headings[$0]) : .unknown }
         if !has(.surname, .fullName), let column = columns.firstIndex(of: .holder) { columns[column] = .fullName }
+        // A heading such as `Surname, also a former one` can be the only one for the name.
+        if !has(.surname, .fullName),
+            let column = columns.firstIndex(where: [.formerSurname, .formerFullName].contains)
+        {
+            columns[column] = columns[column] == .formerSurname ? .surname : .fullName
+        }
         if has(.bin), !has(.surname, .organisation), let column = columns.firstIndex(of: .fullName),
             headings[column].lowercased() == "name" || PersonColumn(heading: headings[column]) == .holder
         {

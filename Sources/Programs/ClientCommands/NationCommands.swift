@@ -32,7 +32,8 @@ struct PersonFind: NodeCommand {
             purpose, before it responds. An offline territory lists its own cards instead, and the exit status is 1.
 
             With --file, each row gets a wanted check with all its columns: IIN, BIN, Full name, Surname, First name, \
-            Patronymic, Date of birth, Document and Organisation. Headings can be in Kazakh, Russian or English.
+            Patronymic, Former surname, Date of birth, Document and Organisation. Headings can be in Kazakh, Russian \
+            or English.
 
             Other users of the machine can read a command line, so pass numbers on standard input. If you give no \
             other criteria, the input can be a list with one number per line.
@@ -74,6 +75,13 @@ struct PersonFind: NodeCommand {
             throw ValidationError(
                 "Give --bin or --organisation for an organisation, or else any of --iin, --surname, --name, --birth "
                     + "and --document.")
+        }
+        guard isPerson, document == nil, iin == nil else { return }
+        let names = [surname, name, patronymic].compactMap(\.self)
+        if names.isEmpty { throw ValidationError("Give a name, too: --surname or --name.") }
+        // An option can have several words of a name.
+        if names.count == 1, birth == nil, !names[0].trimmed.contains(" ") {
+            throw ValidationError("Add the birth date, the father's name or a paper, or use --organisation.")
         }
     }
 

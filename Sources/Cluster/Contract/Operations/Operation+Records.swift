@@ -171,7 +171,7 @@ extension Operation {
                         PersonFindRequest(
                             surname: "Ахметов", name: "Ержан", birth: "1985-07-07", basis: "", purpose: ""))
                 ], basis: exampleBasis, purpose: examplePurpose),
-            answer: .one(WantedListAnswer.self)))
+            answer: .one(WantedListAnswer.self), requestBytes: Limits.wantedListBytes))
     package static let listConflicts = Operation(
         "listConflicts",
         .get(
