@@ -83,7 +83,7 @@ struct EndingTests {
             end.name)
     }
 
-    /// What can happen to a sentence, with the states of the accounts 1 and 2.
+    /// Events that can follow a sentence, with the states of the accounts 1 and 2.
     private static let events: [(String, String, String)] =
         ["SERVED", "EARLY", "EXEMPT", "PARDON", "AMNESTY", "DIED", "SPENT", "REMOVED"].map { ($0, $0, $0) }
         + [("REPLACED", "CONV", "CONVICTED"), ("REVOKED", "CONV", "CONVICTED")]

@@ -29,7 +29,7 @@ private struct SaltedOpening: BlockDecryptor {
     func learn(_ catalogue: Catalogue) {}
 }
 
-/// What a preparer has seen must not decide what a voter stores.
+/// A preparer's earlier input must not decide what a voter stores.
 struct PreparedSaltTests {
     private let fixture: CentreFixture
     private let almaty: TestTerritory

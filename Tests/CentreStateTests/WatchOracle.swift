@@ -11,7 +11,7 @@ import Testing
 struct WatchOracle {
     @TaskLocal static var followsFixtures = false
 
-    /// What a person adds to the list. Possible matches follow with a delay, and have tests of their own.
+    /// A person's part of the list. Possible matches follow with a delay, and have tests of their own.
     private struct Content: Equatable {
         var members: [SubjectNumber]
         var notices: [AccountNumber]

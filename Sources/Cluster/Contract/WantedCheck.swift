@@ -47,7 +47,7 @@ package struct WantedListRequest: PlainRequest, DescribedValue {
         self.purpose = purpose
     }
 
-    /// One request for each row.
+    /// The rows as single requests.
     package var requests: [PersonFindRequest] {
         rows.map {
             PersonFindRequest(

@@ -16,7 +16,7 @@ package struct ClockWatch: Hashable, Sendable {
     private struct Reference: Hashable {
         var wall: UInt64
         var steady: UInt64
-        /// How far this machine's clock was ahead at that moment.
+        /// Time by which this machine's clock was ahead at that moment.
         var ahead: Int64 = 0
     }
 

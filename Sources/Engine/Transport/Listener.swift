@@ -11,7 +11,7 @@ package final class Listener: Sendable {
     package let port: Int
     package let relays: Relays
 
-    /// One socket for each local address of the host name.
+    /// A socket for each local address of the host name.
     private let channels: [any Channel]
     private let state: State
     private let continuation: AsyncStream<Connection>.Continuation

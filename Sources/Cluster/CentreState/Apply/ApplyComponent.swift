@@ -1,7 +1,7 @@
 import Law
 import Storage
 
-/// One component of an apply transaction, such as registers or findings. All share the state in `CentreApply`.
+/// Component of an apply transaction, such as registers or findings. All share the state in `CentreApply`.
 protocol ApplyComponent {
     var apply: CentreApply { get }
 }

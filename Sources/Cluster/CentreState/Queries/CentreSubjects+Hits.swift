@@ -4,7 +4,7 @@ package import Storage
 import StoreBase
 import Vault
 
-/// What a wanted check needs from the store, beside the watch list.
+/// Facts that a wanted check needs from the store, beside the watch list.
 extension CentreSubjects {
     /// Returns the persons whom a query is about, for its audit log entry: those with its number, its document, or its
     /// name and birth date. It opens no card, and runs no statement if there is nobody.

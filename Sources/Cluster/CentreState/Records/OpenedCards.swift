@@ -13,7 +13,7 @@ import Synchronization
 package final class OpenedCards: Sendable {
     @TaskLocal package static var current: OpenedCards?
 
-    /// What a merge depends on, besides restrictions.
+    /// Inputs of a merge, besides restrictions.
     private struct MergeKey: Hashable {
         var documents: [Int64]
         var holds: [HoldRow]

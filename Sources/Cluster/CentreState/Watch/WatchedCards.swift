@@ -61,7 +61,7 @@ struct WatchedCards {
                 return last
             }
         } catch let error as StorageError where error.isDamage {
-            // One damaged card must not stop the checks of everybody else.
+            // A damaged card must not stop the checks of everybody else.
         }
         unread.insert(anchor)
         return nil

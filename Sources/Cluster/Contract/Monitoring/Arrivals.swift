@@ -29,7 +29,7 @@ package struct Arrivals: Sendable {
         return parts.isEmpty ? nil : parts.joined(separator: " ")
     }
 
-    /// One sentence for each refused log.
+    /// A sentence for each refused log.
     package var refusals: [String] { nodes.compactMap(\.refusalWarning) }
 
     /// Sentences about nodes that need an operator. One office without a line is normal, but most offices are not.

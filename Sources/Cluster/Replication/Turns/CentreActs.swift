@@ -9,7 +9,7 @@ import Storage
 import Synchronization
 import Wire
 
-/// One query for the audit log.
+/// A query for the audit log.
 package struct AuditedRead: Sendable {
     /// Subjects that the answer shows, ascending.
     package var subjects: [SubjectNumber]

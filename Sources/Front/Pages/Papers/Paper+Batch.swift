@@ -9,7 +9,7 @@ extension Paper {
     /// Lines of letterhead, number, date and title.
     private static let linesOfHead = 9
 
-    /// One sheet for each page, with its number.
+    /// A sheet for each page, with its number.
     var numberedPages: [HTML] {
         var pages: [[Block]] = [[]]
         // The addressee has half the width.

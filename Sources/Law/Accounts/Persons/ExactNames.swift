@@ -7,7 +7,7 @@ struct ExactNames<Key: Hashable & Sendable>: Hashable, Sendable {
     var surnames: [Key] = []
     var names: [Key] = []
     var fathers: [Key] = []
-    /// One key for surname and first name together, if both are Cyrillic (`Names.cyrillicMarks`).
+    /// A key for surname and first name together, if both are Cyrillic (`Names.cyrillicMarks`).
     var marks: [Key] = []
 
     var isEmpty: Bool { surnames.isEmpty && names.isEmpty && fathers.isEmpty }

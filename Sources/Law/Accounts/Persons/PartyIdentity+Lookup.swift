@@ -12,7 +12,7 @@ extension PartyIdentity {
             + entityKeys.map { SearchTerm(domain: "entity key", text: $0) }
     }
 
-    /// All terms that find a card by a number or by an organisation's name.
+    /// Terms that find a card by a number or by an organisation's name.
     package var lookupTerms: [SearchTerm] { exactTerms + wideTerms }
 }
 

@@ -6,7 +6,7 @@ package struct PersonFacts: Hashable, Sendable {
     package var number: String?
     /// Narrow keys of the papers, and their written forms where these differ. A filler has none.
     package var papers: [String]
-    /// All papers as they are written (`PaperNumber.written`).
+    /// The papers as they are written (`PaperNumber.written`).
     package var writtenPapers: [String]
     /// Wide keys of the papers (`PaperNumber.digits`), also of fillers.
     package var paperDigits: [String]

@@ -76,7 +76,7 @@ package struct MatchFinder<Source: MatchSource> {
         var persons: [SubjectNumber: SubjectNumber] = [:]
     }
 
-    /// One statement of a subject.
+    /// A statement of a subject.
     private struct End {
         var subject: SubjectNumber
         var person: SubjectNumber

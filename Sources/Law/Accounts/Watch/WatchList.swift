@@ -1,6 +1,6 @@
 import Law
 
-/// All open searches with an index of their persons. Every wanted verdict comes from this list.
+/// The open searches with an index of their persons. Every wanted verdict comes from this list.
 package struct WatchList: Sendable {
     /// The index refers to persons by their place. A removed person leaves a gap for the next one.
     private var slots: [WatchedPerson?] = []
@@ -14,7 +14,7 @@ package struct WatchList: Sendable {
     package init() {}
 
     package var count: Int { places.count }
-    /// All persons, in no order.
+    /// The persons, in no order.
     package var persons: some Sequence<WatchedPerson> { slots.lazy.compactMap(\.self) }
 
     package subscript(key: WatchedPerson.Key) -> WatchedPerson? { places[key].flatMap { slots[Int($0)] } }

@@ -46,7 +46,7 @@ package struct WatchedPerson: Sendable {
         }
     }
 
-    /// What one card says about who somebody is.
+    /// Facts that one card states about a person's identity.
     package struct Statement: Sendable {
         package let source: Source
         package let identity: PartyIdentity

@@ -6,7 +6,7 @@ package final class NationPlan: Sendable {
     package let absence: [NationalTest]
     /// Reference fields of the kind that these tests check.
     package let references: [FieldNumber]
-    /// All reference fields of the kind.
+    /// Reference fields of the kind.
     package let namingFields: [FieldNumber]
     /// Key fields of the kind by which tests of other cards wait for a new card, with the domains of their search
     /// terms.

@@ -81,8 +81,8 @@ extension DocumentCheck {
         }
     }
 
-    /// V115: the person of a search has no IIN, no document, and no name in Cyrillic or Latin letters. An officer cannot
-    /// type a question that finds the notice. An edition can lack this rule.
+    /// V115: the person of a search has no IIN, no document, and no name in Cyrillic or Latin letters. An officer
+    /// cannot type a question that finds the notice. An edition can lack this rule.
     func unsearchable(_ values: Values, _ problems: inout [Problem]) {
         guard act == .new, let position = edition.ruleTable.position(of: "V115"),
             edition.rules[position].kinds.contains(plan.kind.code), let person = plan.persons.first,

@@ -9,7 +9,7 @@ import Storage
 import StoreBase
 import Synchronization
 
-/// What the wanted checks of one node keep in memory, beside the store's watch list.
+/// Data that the wanted checks of one node keep in memory, beside the store's watch list.
 package final class WantedMemory: Sendable {
     let descriptions = NoticeDescriptions()
     fileprivate let coverage = Mutex<CheckCoverage?>(nil)

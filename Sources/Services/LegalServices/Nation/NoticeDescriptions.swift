@@ -4,7 +4,7 @@ import Law
 import Synchronization
 import Transport
 
-/// What an answer shows of the notices of one watched person. It does not depend on the question.
+/// Description of the notices of one watched person. It does not depend on the question.
 struct DescribedNotices: Sendable {
     /// An entry with its place in `WatchedPerson.notices`.
     var entries: [(place: Int, entry: SubjectAnswer.Account)] = []

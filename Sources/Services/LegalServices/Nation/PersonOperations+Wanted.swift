@@ -34,7 +34,7 @@ extension PersonOperations {
         for (row, request) in request.requests.enumerated() {
             do throws(NodeError) {
                 let query = try SubjectQuery(request)
-                // One row that the audit log cannot store would withhold the results of all.
+                // A row that the audit log cannot store would withhold the results of all.
                 try AuditLogWords.check(query.words, "The row", field: "rows")
                 queries.append((row, query))
             } catch {

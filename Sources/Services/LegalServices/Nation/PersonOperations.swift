@@ -72,7 +72,7 @@ package struct PersonOperations: Sendable {
 
     // MARK: Persons and accounts
 
-    /// What a search has read in one snapshot, before its audit log entry.
+    /// Data that a search has read in one snapshot, before its audit log entry.
     private struct Listing {
         var found: FoundSubjects
         var persons: [(person: StoredSubject, perhaps: PossiblePersons)]
