@@ -42,6 +42,7 @@ package struct PersonFacts: Hashable, Sendable {
         var (surnames, names, fathers): ([[String]], [[String]], [[String]]) = ([], [], [])
         var nameParts: [[String]] = []
         var exact: [ExactNames<String>] = []
+        var (surnameMarks, nameMarks): ([[String]], [[String]]) = ([], [])
         for name in (party.name.map { [$0] } ?? []) + party.previousNames {
             let (first, patronymic) = Self.parts(of: name)
             surnames.append(Self.surnames(name.surname, besides: [first, patronymic]))
@@ -50,16 +51,19 @@ package struct PersonFacts: Hashable, Sendable {
             nameParts.append(own.isEmpty ? [] : Self.parts(of: first))
             fathers.append(Self.key(patronymic, Names.father))
             let texts = Self.texts(ofSurname: name.surname, besides: [first, patronymic])
-            let marks = [texts[texts.count - 1], first].filter(Names.hasWord).compactMap(Names.cyrillicMarks)
+            surnameMarks.append(Self.marks(texts[texts.count - 1]))
+            nameMarks.append(Self.marks(first))
             exact.append(
                 ExactNames(
                     surnames: texts.map(Names.exact).filter { !$0.isEmpty },
-                    names: Self.key(first, Names.exact), fathers: Self.key(patronymic, Names.exactFather),
-                    marks: marks.count == 2 ? [marks.sorted().joined(separator: "|")] : []))
+                    names: Self.key(first, Names.exact), fathers: Self.key(patronymic, Names.exactFather)))
         }
+        // A previous name often has only a surname, which goes with the present first name.
+        let firstMarks = Self.values(nameMarks)
+        let marks = Self.values(surnameMarks).flatMap { own in firstMarks.map { min(own, $0) + "|" + max(own, $0) } }
         self.exact = ExactNames(
             surnames: Self.values(exact.map(\.surnames)), names: Self.values(exact.map(\.names)),
-            fathers: Self.values(exact.map(\.fathers)), marks: Self.values(exact.map(\.marks)))
+            fathers: Self.values(exact.map(\.fathers)), marks: Self.first(marks))
         self.surnames = Self.values(surnames)
         self.names = Self.values(names)
         self.nameParts = Self.values(nameParts)
@@ -90,6 +94,10 @@ package struct PersonFacts: Hashable, Sendable {
         let words = text.split(separator: " ").map(String.init)
         guard words.count >= least, Names.isPatronymic(words[words.count - 1]) else { return nil }
         return (words.dropLast().joined(separator: " "), words[words.count - 1])
+    }
+
+    private static func marks(_ text: String) -> [String] {
+        Names.hasWord(text) ? Names.cyrillicMarks(text).map { [$0] } ?? [] : []
     }
 
     /// Returns the key of a name, or nothing for a missing name and for initials.
