@@ -119,7 +119,11 @@ struct PersonCase: CustomStringConvertible {
             "the same without any number", "A B?", PartyIdentity("Касенов Марат Болатұлы 1880-05-07"),
             PartyIdentity("Хасенов Марат Болатұлы 1880-05-07")),
         PersonCase(
-            "the same with one number", "AB", PartyIdentity("Касенов Марат Болатұлы 1880-05-07", iin: one),
+            "two first names with one Latin spelling", "A B?", PartyIdentity("Ким Аида Болатқызы 1880-05-07"),
+            PartyIdentity("Ким Айда Болатқызы 1880-05-07")),
+        PersonCase(
+            "two surnames with one wide key and one number", "AB",
+            PartyIdentity("Касенов Марат Болатұлы 1880-05-07", iin: one),
             PartyIdentity("Хасенов Марат Болатұлы 1880-05-07", iin: one)),
         PersonCase(
             "no number; one wrong letter in the father's name", "A B?", PartyIdentity(ali),

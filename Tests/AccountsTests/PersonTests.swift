@@ -191,13 +191,20 @@ import Testing
         #expect(register.all == [[owner, question]])
     }
 
+    @Test func aPreviousSurnameGoesWithThePresentFirstName() throws {
+        var married = PartyIdentity("Ким Аида Болатқызы 1880-05-07")
+        married.previousNames = [.init(surname: "Айтова", name: "", patronymic: "")]
+        let cards = try [married, PartyIdentity("Айтова Аида Болатовна 1880-05-07")].map { try register.add($0) }
+        #expect(register.all == [cards])
+    }
+
     /// The fingerprints of a destroyed person cannot get narrow keys.
     @Test func aStatementWithoutNarrowKeysIsComparedByItsWideKeys() throws {
         let party = PartyIdentity("Касенов Марат Болатұлы 1880-05-07")
         let bytes = StatedIdentity(try #require(PersonFacts(party)), hash: PersonRegister.hash).bytes(
             hash: PersonRegister.hash)
-        // Version 1 ends before the empty list of digits and the three lists with one narrow key.
-        let former = try StatedIdentity(bytes: [1] + bytes.dropFirst().dropLast(16), hash: PersonRegister.hash)
+        // Version 1 ends before the empty list of digits and the four lists with one narrow key.
+        let former = try StatedIdentity(bytes: [1] + bytes.dropFirst().dropLast(21), hash: PersonRegister.hash)
         let destroyed = try register.add(party, stored: former)
         let late = try register.add(party)
         #expect(register.all == [[destroyed, late]])

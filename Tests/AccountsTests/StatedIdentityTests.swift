@@ -33,7 +33,7 @@ import Testing
         for said in try examples() { #expect(try Self.read(bytes(said)) == said) }
         let usual = try said(
             PartyIdentity(Self.ali, iin: "800507100014", papers: ["039911225"], sex: "M", country: "KZ"))
-        #expect(bytes(usual).count < 155)
+        #expect(bytes(usual).count < 160)
         var dead = [PartyIdentity(Self.ali, death: "1925-03-01"), PartyIdentity("Ким Олег Иванович 1880-05-07")]
         dead[1].deathDay = dead[0].deathDay
         let months = try dead.map { try bytes(said($0)).suffix(2) }
@@ -77,7 +77,7 @@ import Testing
             try #require(PersonFacts(party)).core() + said(party).narrowKeys
         }
         let own = try core(PartyIdentity(Self.ali, iin: "800507100014"))
-        #expect(try own == core(PartyIdentity("Daurenov Alan Bekzatovich 1880-05-07", iin: "800507100014")))
+        #expect(try own == core(PartyIdentity("Дауренов Алан Бекзатович 1880-05-07", iin: "800507100014")))
         #expect(try own != core(PartyIdentity(Self.ali)))
         #expect(
             try core(PartyIdentity("Касенов Алан - 1880-05-07")) != core(PartyIdentity("Хасенов Алан - 1880-05-07")))

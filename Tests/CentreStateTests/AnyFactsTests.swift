@@ -136,8 +136,8 @@ struct AnyFactsTests {
     }
 
     /// The index has keys of subjects, not of cards.
-    @Test func cardsThatSayTheSameAddOneSubjectToTheIndexHoweverTheySpellIt() throws {
-        let spellings = ["Дәуренов Алан Бекзатұлы", "Дауренов Алан Бекзатович", "Daurenov Alan Bekzatovich"]
+    @Test func cardsThatSayTheSameAddOneSubjectToTheIndexInKazakhOrRussian() throws {
+        let spellings = ["Дәуренов Алан Бекзатұлы", "Дауренов Алан Бекзатович", "ДАУРЕНОВ АЛАН БЕКЗАТУЛЫ"]
         for place in 0..<300 { fine("P\(place)", StatedPerson(spellings[place % spellings.count])) }
         try fixture.send(almaty)
         #expect(try fixture.rows("SELECT COUNT(*) FROM subject") == [["1"]])

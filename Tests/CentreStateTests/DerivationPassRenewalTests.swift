@@ -112,8 +112,8 @@ struct DerivationPassRenewalTests {
         let blind = fixture.store.blind
         let (core, said) = (try #require(stated.core), try #require(stated.said))
         let wide = try #require(StatedSubject(core: core, said: said, blind).wideCore(blind))
-        // Version 1 ends before the empty list of digits and the three lists with one narrow key.
-        let facts = [1] + said.bytes(hash: blind.short).dropFirst().dropLast(16)
+        // Version 1 ends before the empty list of digits and the four lists with one narrow key.
+        let facts = [1] + said.bytes(hash: blind.short).dropFirst().dropLast(21)
         func blob(_ bytes: [UInt8]) -> String {
             "x'" + bytes.map { String(256 + Int($0), radix: 16).suffix(2) }.joined() + "'"
         }

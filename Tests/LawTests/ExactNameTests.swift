@@ -17,6 +17,14 @@ import Testing
     func namesThatAreEqualUpToAlphabetHaveOneKey(row: String) {
         let keys = Self.keys(row, by: Names.exact)
         #expect(Set(keys).count == 1 && keys[0] != "", "\(keys)")
+        #expect(Set(row.split(separator: " ").compactMap { Names.cyrillicMarks(String($0)) }).count < 2)
+    }
+
+    @Test(arguments: ["Аида Айда Aida", "Панков ПАНЬКОВ Pankov", "Эрик Ерік Erik", "Лин Линь Lin", "Ильин Илин Ilin"])
+    func twoCyrillicNamesWithOneLatinSpellingDiffer(row: String) {
+        let names = row.split(separator: " ").map(String.init)
+        #expect(!Names.areEqual(names[0], names[1]))
+        #expect(Names.areEqual(names[0], names[2]) && Names.areEqual(names[1], names[2]))
     }
 
     @Test(arguments: [
