@@ -404,7 +404,7 @@ package final class CentreStore: Sendable {
         defer { idle.signal() }
         var isRevising = entries.contains(where: \.isRevising)
         var changes = WatchChanges()
-        defer { if !changes.isEmpty { watchMemory.gate.unlock() } }
+        defer { if !changes.isEmpty { WatchUpdate(store: self).endCommit() } }
         var (applied, indexing, law) = try transact(entries, noting: &changes) { () throws(StorageError) in
             let next = try more()
             if next?.isRevising == true { isRevising = true }
@@ -457,7 +457,7 @@ package final class CentreStore: Sendable {
     }
 
     /// - Parameter changes: receives the changes for the watch list before the commit. Unless they are empty, the
-    ///   caller then holds `WatchMemory.gate`, also after an error.
+    ///   caller must then call `WatchUpdate.endCommit`, also after an error.
     private func transact(
         _ entries: [Application], noting changes: inout WatchChanges, _ more: () throws(StorageError) -> Application?
     ) throws(StorageError) -> (CentreApplied, CentreIndexing, CentreLaw?) {
@@ -477,7 +477,7 @@ package final class CentreStore: Sendable {
                 upgrade = work.upgrade
                 changes = work.watchChanges
                 changes.isEverything = work.factNotes.isEverything
-                if !changes.isEmpty { watchMemory.gate.lock() }
+                if !changes.isEmpty { WatchUpdate(store: self).beginCommit(of: changes) }
                 return (applied, work.indexing, work.preparer.names, work.likeness.table, work.changedLaw, work.sums)
             }
             storedUpgrade.withLock { $0 = upgrade }

@@ -37,13 +37,15 @@ package struct CentreWatch: Sendable {
         }
     }
 
-    /// Waits for the load as `read` does, without blocking a thread.
-    package func waitUntilLoaded() async throws(StorageError) {
+    /// Waits for the load as `read` does, without blocking a thread. Also waits until the list has followed a running
+    /// commit, because a territory can receive the numbers of that commit before `CentreStore.apply` returns.
+    package func waitUntilCurrent() async throws(StorageError) {
         var wait: Wait?
-        while !isLoaded {
+        let phase = memory.phase.load(ordering: .acquiring)
+        while !phase.isMultiple(of: 2) && memory.phase.load(ordering: .acquiring) == phase || !isLoaded {
             try continueWaiting(&wait)
             do {
-                try await Task.sleep(for: .milliseconds(Self.pollMilliseconds))
+                try await Task.sleep(for: .milliseconds(isLoaded ? 1 : Self.pollMilliseconds))
             } catch {
                 throw .loadingWatchList
             }
@@ -80,7 +82,7 @@ package struct CentreWatch: Sendable {
         wait = known
         if work.failures > known.failures, let failure = work.lastFailure { throw failure }
         if ContinuousClock.now > known.deadline { throw .loadingWatchList }
-        start()
+        if !isLoaded { start() }
     }
 
     // MARK: Loading
@@ -109,7 +111,7 @@ package struct CentreWatch: Sendable {
     }
 
     /// Continues a load that an error or a change of all tables has interrupted.
-    func resume() {
+    package func resume() {
         if !isLoaded, memory.work.withLock({ $0.isWanted && !$0.isLoading }), isRetryDue() { start() }
     }
 

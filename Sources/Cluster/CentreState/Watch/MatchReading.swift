@@ -21,8 +21,13 @@ extension SearchRows: MatchSource {
         ) { (anchor: $0.integer(0), kind: $0.text(1), hasDocumentName: $0.integer(2) != 0) }
         .filter { !store.personalData.isOwnData($0.kind) }
         let opened = cards.prefix(Self.openedCards) + cards.filter(\.hasDocumentName).prefix(Self.openedDocumentNames)
-        return try Set(opened.map(\.anchor)).sorted().flatMap {
-            try store.subjects.parties(of: $0, subjects: [subject], connection, showsBlocked: true)
+        return try Set(opened.map(\.anchor)).sorted().flatMap { anchor -> [PartyIdentity] in
+            do {
+                return try store.subjects.parties(of: anchor, subjects: [subject], connection, showsBlocked: true)
+            } catch let error as StorageError where error.isDamage {
+                // One damaged card must not stop the queue and every check. Its hashes are still compared.
+                return []
+            }
         }
     }
 

@@ -226,7 +226,9 @@ extension CentreSubjects {
 
     /// True if the cards of an IIN's holder state a name. `completeMatches` compares that name with the watch list.
     package func isKnownByName(iin: String) throws(StorageError) -> Bool {
-        try store.file.readDerived { connection in
+        // The comparison can have skipped a damaged card of the holder.
+        guard store.seenDamaged.withLock(\.isEmpty) else { return false }
+        return try store.file.readDerived { connection in
             var finder = MatchFinder(SearchRows(store, connection), hash: store.blind.short)
             return try finder.isKnownByName(iin: iin)
         }

@@ -81,11 +81,13 @@ struct SavedMatches {
     func save(ifOlderThan age: Duration) throws(StorageError) {
         guard shared.state.withLock({ $0.isUnsaved && $0.saved.map { $0 + age <= .now } ?? true }) else { return }
         try shared.work.withLock { _ throws(StorageError) in
+            var new: ColumnFiles.File?
             do throws(StorageError) {
-                try store.file.read(file)?.write()
+                new = try store.file.read(file)
+                try new?.write()
             } catch {
-                // The store can need the space.
-                try? SmallFile.removeFolder(folder)
+                // The store can need the space. A failed read, as of a closed store, leaves the former file valid.
+                if new != nil { try? SmallFile.removeFolder(folder) }
                 shared.state.withLock { $0.isUnsaved = true }
                 throw error
             }

@@ -12,6 +12,8 @@ struct WatchDependents {
     private var first: [Int: Place] = [:]
     private var others: [Int: Set<Place>] = [:]
 
+    func hasDependent(of inputs: [Int]) -> Bool { inputs.contains { first[$0] != nil } }
+
     func dependents(of inputs: [Int]) -> Set<WatchedPerson.Key> {
         var keys: Set<WatchedPerson.Key> = []
         for input in inputs {

@@ -63,6 +63,8 @@ final class WatchMemory: Sendable {
     /// Held by whoever changes the list, and by the applier from before a commit until the list follows it. So the
     /// holder never reads a transaction whose changes the list has yet to learn.
     let gate = FairLock()
+    /// Odd while the store can show a commit that changes the list, and the list has yet to follow it.
+    let phase = Atomic<UInt64>(0)
 }
 
 /// A lock that its holder cannot take again before a waiting thread has had it.

@@ -24,6 +24,20 @@ struct WatchUpdate {
         memory.upkeep.withLock { $0 = WatchMemory.Upkeep() }
     }
 
+    /// Takes the gate before a commit. Checks that begin before `endCommit` wait for it if the list will change.
+    func beginCommit(of changes: WatchChanges) {
+        memory.gate.lock()
+        let isAwaited =
+            changes.isEverything || !changes.searches.isEmpty
+            || memory.upkeep.withLock { $0.dependents.hasDependent(of: changes.inputs) }
+        if isAwaited { memory.phase.add(1, ordering: .sequentiallyConsistent) }
+    }
+
+    func endCommit() {
+        if !memory.phase.load(ordering: .relaxed).isMultiple(of: 2) { memory.phase.add(1, ordering: .releasing) }
+        memory.gate.unlock()
+    }
+
     /// Brings the list up to date with a committed transaction.
     ///
     /// - Parameter matched: watched persons whose possible matches have changed.
@@ -31,7 +45,7 @@ struct WatchUpdate {
         defer { if changes.hasDestroyed { PlainPerson.forgetWords() } }
         if changes.isEverything { return reset() }
         let dependents = memory.upkeep.withLock { upkeep -> Set<WatchedPerson.Key>? in
-            if changes.renewsVersions { upkeep.stated = [:] }
+            if changes.renewsVersions || changes.hasDestroyed { upkeep.stated = [:] }
             return upkeep.starts == nil ? nil : upkeep.dependents.dependents(of: changes.inputs)
         }
         guard let dependents else { return }

@@ -38,7 +38,7 @@ struct WantedChecks {
     /// Returns once the watch list is loaded, and has all that the centre has confirmed. The wait holds no thread.
     func position() async throws(NodeError) -> (position: UInt64, term: Term?) {
         do throws(StorageError) {
-            try await store.watch.waitUntilLoaded()
+            try await store.watch.waitUntilCurrent()
         } catch {
             throw NodeError(error)
         }

@@ -72,7 +72,10 @@ struct WatchedNotices {
         var (day, lacksAll) = (SystemClock.today, true)
         while !Task.isCancelled {
             let (started, today) = (ContinuousClock.now, SystemClock.today)
-            let changed = store.watch.takeChanged()
+            // An idle follower applies nothing that would resume the load.
+            store.watch.resume()
+            // A list that is not loaded reports no destruction, so no description may stay.
+            let changed = store.watch.isLoaded ? store.watch.takeChanged() : nil
             cache.remove(today == day ? changed : nil)
             (lacksAll, day) = (lacksAll || changed == nil || today != day, today)
             pending += (changed ?? []).filter { queued.insert($0).inserted }
