@@ -47,9 +47,8 @@ extension PlainPerson {
 
     private var anchors: [UInt64] {
         var anchors: [UInt64] = []
-        for term in names.lazy.flatMap(\.terms) {
-            let own = term.word.anchors
-            for place in own.indices where own[place] != 0 { anchors.append(UInt64(own[place])) }
+        for name in names {
+            for term in name.terms { anchors += term.word.anchors.lazy.map(UInt64.init) }
         }
         return Self.distinct(anchors)
     }

@@ -11,8 +11,11 @@ final class PlainWord: Sendable {
 
     /// Hash of the wide key (`Names.spell` or `Names.father`).
     let spelling: UInt64
-    /// Hashes of the consonants: those of `Names.sound`, then those of the readings. Unused places are 0.
-    let anchors: SIMD8<UInt32>
+    /// Hashes of the consonants: those of `Names.sound`, then those of the readings.
+    let anchors: [UInt32]
+    /// One bit for each anchor, and one for each letter of the wide key. They tell most words apart at once.
+    private let anchorBits: UInt64
+    private let letterBits: UInt32
     /// The letters and sounds with which the word can begin, one bit each.
     let initials: UInt64
     /// Hash of the narrow key (`Names.exact` or `Names.exactFather`).
@@ -55,10 +58,12 @@ final class PlainWord: Sendable {
         ending = stems.first?.ending ?? 0
         let sound = key.isEmpty ? exact : UInt64(hashing: Names.sound(ofKey: key))
         anchors = Self.anchors(sound: sound, stems.map(\.sounds))
+        anchorBits = anchors.reduce(0) { $0 | 1 << UInt64(($1 &* 0x9E37_79B9) >> 26) }
         let letters = (readings.latin.prefix(1) + key.utf8.prefix(1)).map { 32 + ($0 & 0x1F) }
         initials = (letters + readings.all.map { $0[0].rawValue }).reduce(0) { $0 | 1 << UInt64($1) }
         // Турсун has two equal vowels in Russian and two different ones in Kazakh. That is no mistake.
         let wide = key.utf8.prefix(SoundDistance.maxSounds).map { $0 == UInt8(ascii: "I") ? UInt8(ascii: "U") : $0 }
+        letterBits = wide.reduce(0) { $0 | 1 << UInt32($1 & 0x1F) }
         var parts = [wide]
         for stem in stems.map({ $0.sounds.map(\.rawValue) }) where !parts.contains(stem) { parts.append(stem) }
         bytes = [UInt8](parts.map { [UInt8($0.count)] + $0 }.joined())
@@ -82,18 +87,14 @@ final class PlainWord: Sendable {
     }
 
     /// The first four consonants of a reading make its anchor, so that a mistake behind them does not matter.
-    private static func anchors(sound: UInt64, _ readings: [[NameSound]]) -> SIMD8<UInt32> {
-        var anchors = SIMD8<UInt32>(repeating: 0)
-        anchors[0] = UInt32(truncatingIfNeeded: sound) | 1 << 31
-        var count = 1
-        for reading in readings where count < anchors.scalarCount {
+    private static func anchors(sound: UInt64, _ readings: [[NameSound]]) -> [UInt32] {
+        var anchors = [UInt32(truncatingIfNeeded: sound) | 1 << 31]
+        for reading in readings {
             var anchor: UInt32 = 8
             for family in reading.lazy.compactMap(\.family) where anchor < 1 << 15 && anchor & 7 != family {
                 anchor = anchor << 3 | family
             }
-            guard !any(anchors .== anchor) else { continue }
-            anchors[count] = anchor
-            count += 1
+            if !anchors.contains(anchor) { anchors.append(anchor) }
         }
         return anchors
     }
@@ -115,11 +116,7 @@ final class PlainWord: Sendable {
     func isRelated(to other: PlainWord) -> Bool { sharesAnchor(with: other) || hasOneMistake(against: other) }
 
     private func sharesAnchor(with other: PlainWord) -> Bool {
-        for place in 0..<anchors.scalarCount {
-            if anchors[place] == 0 { break }
-            if any(other.anchors .== anchors[place]) { return true }
-        }
-        return false
+        anchorBits & other.anchorBits != 0 && anchors.contains(where: other.anchors.contains)
     }
 
     /// Returns the percent of the best pair of readings; nil unless it is above `floor`.
@@ -152,6 +149,7 @@ final class PlainWord: Sendable {
 
     /// True if one letter of the wide key was mistyped, omitted, added or moved.
     private func hasOneMistake(against other: PlainWord) -> Bool {
+        guard (letterBits ^ other.letterBits).nonzeroBitCount <= 2 else { return false }
         let (one, two) = (bytes, other.bytes)
         var (start, oneLast, twoLast) = (1, Int(one[0]), Int(two[0]))
         guard max(oneLast, twoLast) > 1, abs(oneLast - twoLast) < 2 else { return false }
