@@ -20,6 +20,8 @@ final class PlainWord: Sendable {
     let initials: UInt64
     /// Hash of the narrow key (`Names.exact` or `Names.exactFather`).
     private let exact: UInt64
+    /// Hash of `Names.cyrillicMarks`; 0 for a patronymic, and for a word in another alphabet.
+    private let marks: UInt64
     /// The wide key, then the sounds of each reading without the ending. Each is preceded by its length.
     private let bytes: [UInt8]
     /// The ending of a surname, which strangers share and which is therefore not measured; 0 for none.
@@ -53,6 +55,7 @@ final class PlainWord: Sendable {
         // Many Chinese characters have the same Latin spelling, so other scripts are equal only to themselves.
         let own = isForeign || key.isEmpty ? Alphabets.composed(text).lowercased() : nil
         exact = UInt64(hashing: own ?? (isPatronymic ? Names.exactFather(text) : Names.exact(text)))
+        marks = isPatronymic ? 0 : Names.cyrillicMarks(text).map { UInt64(hashing: $0) | 1 } ?? 0
         spelling = key.isEmpty ? exact : UInt64(hashing: key)
         let stems = readings.all.map { Self.stem(of: $0, isPatronymic: isPatronymic) }
         ending = stems.first?.ending ?? 0
@@ -101,7 +104,8 @@ final class PlainWord: Sendable {
 
     func likeness(to other: PlainWord) -> WordLikeness {
         if spelling == other.spelling {
-            return WordLikeness(percent: WordLikeness.same, anchored: WordLikeness.same, isExact: exact == other.exact)
+            let isExact = exact == other.exact && (marks == other.marks || marks == 0 || other.marks == 0)
+            return WordLikeness(percent: WordLikeness.same, anchored: WordLikeness.same, isExact: isExact)
         }
         let hasOneMistake = hasOneMistake(against: other)
         let isShort = max(bytes[0], other.bytes[0]) < 4
