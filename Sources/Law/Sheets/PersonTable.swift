@@ -104,9 +104,8 @@ struct PersonTable {
         columns = (0..<width).map { $0 < headings.count ? PersonColumn(heading: headings[$0]) : .unknown }
         if !has(.surname, .fullName), let column = columns.firstIndex(of: .holder) { columns[column] = .fullName }
         // A heading such as `Surname, also a former one` can be the only one for the name.
-        if !has(.surname, .fullName),
-            let column = columns.firstIndex(where: [.formerSurname, .formerFullName].contains)
-        {
+        let former: Set<PersonColumn> = [.formerSurname, .formerFullName]
+        if !has(.surname, .fullName), let column = columns.firstIndex(where: { former.contains($0) }) {
             columns[column] = columns[column] == .formerSurname ? .surname : .fullName
         }
         if has(.bin), !has(.surname, .organisation), let column = columns.firstIndex(of: .fullName),
