@@ -23,7 +23,11 @@ struct WorkloadTests {
             }
             if reply.status != 200 { stopped.insert(operation) }
         }
-        #expect(stopped == [.listRecords, .searchRecords, .runQuery, .listQueryCards, .searchJournal, .planPersonal])
+        #expect(
+            stopped == [
+                .listRecords, .searchRecords, .runQuery, .listQueryCards, .searchJournal, .planPersonal,
+                .checkWantedList,
+            ])
     }
 
     enum Route: CaseIterable { case socket, network, territory, follower }
