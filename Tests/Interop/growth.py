@@ -302,6 +302,9 @@ def identities(b: Bench) -> None:
     subjects = [int(one["subjects"][0]["subject"]) for one in found]
     name = {"surname": persons[0]["surname"], "name": persons[0]["name"], "birth": persons[0]["birth_date"]}
     b.measure(b.territory, "findPersons by name", "subjects", name | PURPOSE)
+    b.measure(b.territory, "checkWanted", "wanted", name | PURPOSE)
+    rows = {"rows": [name, *({"iin": one["iin"]} for one in persons)]}
+    b.measure(b.centre, "checkWantedList", lambda got: all("wanted" in one for one in got["rows"]), rows | PURPOSE)
     part = {"records": numbers[:1], "subject": subjects[0], "about": subjects[1]}
     b.measure(b.centre, "partCards", "recorded", part | basis)
     b.register(b.copy("AD-1", person=persons[2] | {"surname": "Другов", "name": "Пётр"}))
