@@ -22,8 +22,8 @@ package enum EntityName {
         "limited liability company", "joint stock company",
     ].map { words(of: $0).map(formKey) }.sorted { $0.count > $1.count }
 
-    /// Returns a key that is equal for a name with any legal form, quotes and alphabet: `ТОО «Ак Бидай»`, `Ақ Бидай` and
-    /// `Ak Bidai LLP`. It is empty for a text without letters and digits.
+    /// Returns a key that is equal for a name with any legal form, quotes and alphabet: `ТОО «Ак Бидай»`, `Ақ Бидай`
+    /// and `Ak Bidai LLP`. It is empty for a text without letters and digits.
     package static func key(_ name: String) -> String {
         let text = withoutForm(words(of: name)).joined()
         let rest = text.unicodeScalars.filter { $0.isForeignLetter || $0.properties.numericType != nil }

@@ -11,7 +11,7 @@ struct NameAgreement {
 
     /// The lowest `percent` of a surname that is enough with the birthday, whatever the first name is.
     private static let tellingSurname = 92
-    /// The lowest sum of two words that are enough with the birthday, although neither is near.
+    /// The lowest sum of two words that are enough with the birthday, although neither is enough alone.
     private static let twoFaintWords = 115
     /// The lowest sum of two words that are enough without a birth date.
     private static let twoWords = 160

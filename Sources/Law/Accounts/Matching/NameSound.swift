@@ -1,4 +1,4 @@
-/// One sound of a name. The order of the cases is that of `NameSound.signs`.
+/// A sound of a name. The order of the cases is that of `NameSound.signs`.
 enum NameSound: UInt8, CaseIterable, Sendable {
     case a, e, i, o, u, b, p, v, f, d, t, g, k, h, z, s, ts, sh, ch, zh, l, r, m, n
 

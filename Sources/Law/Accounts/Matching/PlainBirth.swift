@@ -1,13 +1,13 @@
 import Law
 
-/// What a statement says about a birth.
+/// The facts of a statement about a birth.
 struct PlainBirth: Sendable {
     /// The result of comparing two births, from worst to best.
     enum Agreement: Comparable {
         case different, missing
         /// The dates differ by a small mistake.
         case mistaken
-        /// One side gives only a year, 1 January or a few years, and the other lies within them.
+        /// A side gives only a year, 1 January or a few years, and the other lies within them.
         case year
         /// Both sides give the same 1 January, which stands for an unknown birthday.
         case firstOfYear

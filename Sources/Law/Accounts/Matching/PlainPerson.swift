@@ -1,6 +1,6 @@
 package import Law
 
-/// One decrypted statement or question about a person or an organisation, prepared for comparison. It depends on ICU,
+/// A decrypted statement or question about a person or an organisation, prepared for comparison. It depends on ICU,
 /// so it decides only whom an answer shows, and nothing that voters store.
 package struct PlainPerson: Sendable {
     /// The most words in one field that are all compared.
@@ -86,7 +86,6 @@ package struct PlainPerson: Sendable {
     /// Compares the identity documents. Only a number that is no filler, of the same state, is `.same`.
     func paperAgreement(with card: PlainPerson) -> SoughtPerson.Agreement {
         guard !papers.isEmpty, !card.papers.isEmpty else { return .missing }
-
         if !isOfOtherState(than: card),
             papers.contains(where: { own in !own.isFiller && card.papers.contains { $0.key == own.key } })
         {
@@ -137,7 +136,7 @@ package struct PlainPerson: Sendable {
                     let patronymic =
                         own.likeness(of: .patronymic, to: theirs, in: .patronymic)
                         ?? theirs.likeness(ofInitial: initials.patronymic, in: .patronymic)
-                    // Exchanging the places must not hide a contradiction by comparing nothing.
+                    // An exchange that compares no word would hide a contradiction.
                     if isCrossed, surname == nil, name == nil { continue }
                     body(NameAgreement(surname: surname, name: name, patronymic: patronymic, isCrossed: isCrossed))
                 }

@@ -13,7 +13,7 @@ final class PlainWord: Sendable {
     let spelling: UInt64
     /// Hashes of the consonants: those of `Names.sound`, then those of the readings.
     let anchors: [UInt32]
-    /// One bit for each anchor, and one for each letter of the wide key. They tell most words apart at once.
+    /// A bit for each anchor, and for each letter of the wide key. These bits tell most words apart at once.
     private let anchorBits: UInt64
     private let letterBits: UInt32
     /// The letters and sounds with which the word can begin, one bit each.

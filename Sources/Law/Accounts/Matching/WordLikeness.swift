@@ -1,4 +1,4 @@
-/// How much two words, or two parts of names, resemble each other.
+/// The resemblance of two words, or of two parts of names.
 struct WordLikeness: Sendable {
     /// The `percent` of words that differ only as the usual spellings of one name do (`Names.spell`).
     static let same = 100
