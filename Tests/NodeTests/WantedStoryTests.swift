@@ -319,7 +319,11 @@ struct WantedStoryTests {
         #expect(try await post.check([row])[0].wanted?.state == .wanted)
         // A fine tells the centre that the number belongs to somebody else.
         try await post.add("AD-1", Described(iin: Self.iin, surname: "Омаров", name: "Болат", father: "Мұратұлы"))
-        #expect(try await post.find(iin: Self.iin).wanted?.state == .noOpenSearch)
+        let cleared = try await post.find(iin: Self.iin)
+        #expect(cleared.wanted?.state == .noOpenSearch)
+        // The quick check shows nobody, but its audit log entry names the holder, as that of the full response does.
+        let holder = cleared.subjects.map(\.subject)
+        #expect(try await post.searchesInAuditLog().count { !holder.isEmpty && $0.subjects == holder } == 2)
         try await post.nodes.close()
     }
 
