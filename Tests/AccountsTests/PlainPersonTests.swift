@@ -39,6 +39,12 @@ struct PlainPersonTests {
         #expect(fitting.count * 100 <= pairs.count, "\(fitting)")
     }
 
+    @Test func halfOfAShortWordMayDifferOnlyBesideAnAgreeingBirth() {
+        #expect(fit("Berry Jack - -", "Berry Jake - -") == .none)
+        #expect(fit("Berry Jack - -", year: 1985, "Berry Jake - 1985-07-17") == .loose)
+        #expect(fit("Berry Jcak - -", "Berry Jack - -") == .loose && fit("Kim Olek - -", "Kim Oleg - -") == .loose)
+    }
+
     @Test func onlyANameThatIsEqualUpToAlphabetFitsClosely() {
         let cases: [(question: String, fit: PersonFit)] = [
             ("Касенов Ерлан - 1985-07-17", .close), ("Kasenov Erlan - 1985-07-17", .close),

@@ -26,6 +26,7 @@ final class PlainWord: Sendable {
     private let bytes: [UInt8]
     /// The ending of a surname, which strangers share and which is therefore not measured; 0 for none.
     private let ending: UInt8
+    private let isASCII: Bool
 
     /// A full cache is emptied. The persons keep their words.
     private static let maxCached = 100_000
@@ -49,6 +50,7 @@ final class PlainWord: Sendable {
     private init?(_ text: String, isPatronymic: Bool) {
         let isForeign = text.unicodeScalars.contains(where: \.isForeignLetter)
         guard isForeign || !Names.isMissing(text) else { return nil }
+        isASCII = text.utf8.allSatisfy { $0 < 0x80 }
         let readings = WordReadings(text)
         let known = isForeign ? String(decoding: readings.latin, as: UTF8.self) : text
         let key = isPatronymic ? Names.father(known) : Names.spell(known)
@@ -112,12 +114,21 @@ final class PlainWord: Sendable {
         var percent = !hasOneMistake ? 0 : isShort ? WordLikeness.weak : WordLikeness.mistyped
         if anchors[0] == other.anchors[0] { percent = WordLikeness.strong }
         percent = likenessOfReadings(to: other, above: max(percent, WordLikeness.faint - 1)) ?? percent
+        if differsByHalf(from: other) { percent = min(percent, WordLikeness.mistyped - 1) }
         return WordLikeness(
             percent: percent, anchored: sharesAnchor(with: other) ? percent : 0, hasOneMistake: hasOneMistake)
     }
 
     /// True if the words share an anchor or differ by one mistake. This test is much faster than `likeness`.
     func isRelated(to other: PlainWord) -> Bool { sharesAnchor(with: other) || hasOneMistake(against: other) }
+
+    /// True if two of at most four Latin letters differ, and are not just swapped. Such words are different names as
+    /// often as not, so they need an agreeing birth.
+    private func differsByHalf(from other: PlainWord) -> Bool {
+        guard isASCII, other.isASCII, bytes[0] <= 4, bytes[0] == other.bytes[0], letterBits != other.letterBits
+        else { return false }
+        return (0...Int(bytes[0])).count { bytes[$0] != other.bytes[$0] } > 1
+    }
 
     private func sharesAnchor(with other: PlainWord) -> Bool {
         anchorBits & other.anchorBits != 0 && anchors.contains(where: other.anchors.contains)
