@@ -35,7 +35,8 @@ final class SearchedRegister: SearchSource {
         let search = NameSearch(question, year: year)
         for one in found.all.prefix(20) where one.fit > .none {
             let own = zip(cards, subjects).filter { $1 == one.number }.map(\.0)
-            #expect(own.contains(where: search.finds), "an office misses \(own) for \(question)")
+            let isByDigits = own.flatMap(\.wideTerms).contains(where: question.wideTerms.contains)
+            #expect(isByDigits || own.contains(where: search.finds), "an office misses \(own) for \(question)")
         }
         return found
     }

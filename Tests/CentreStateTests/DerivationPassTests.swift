@@ -54,6 +54,12 @@ import Wire
         #expect(OwnOutcomeKind(outcome) == .recorded)
     }
 
+    /// Upgrades as to a release that keeps the name keys. `DerivationPassRenewalTests` has the other case.
+    private func upgrade(changing sql: String) throws {
+        try fixture.upgrade(from: 7, changing: sql)
+        try fixture.edit("DELETE FROM counter WHERE name = '\(InPlaceDerivation.Counter.renewsSubjects)'")
+    }
+
     private func step() throws {
         fixture.leaderMilliseconds += 1_000
         try fixture.apply([.own([])])
@@ -80,8 +86,7 @@ import Wire
     }
 
     @Test func anUpgradeRepairsTheSearchesBeforeItReadsAnyOtherCard() throws {
-        try fixture.upgrade(
-            from: 7,
+        try upgrade(
             changing: "DELETE FROM account_event WHERE type IN ('1', '3'); DELETE FROM account WHERE type IN ('1', '3')"
         )
         #expect(try store.derivationPasses().map(\.pass) == [.search, .other])
@@ -100,15 +105,14 @@ import Wire
     @Test func theRemarkOnANoticeIsThereWhenTheFirstPassEnds() throws {
         try centre.send(.suspect("X", Self.wanted))
         try centre.cancel("X")
-        try fixture.upgrade(from: 7, changing: "DELETE FROM finding; DELETE FROM awaited")
+        try upgrade(changing: "DELETE FROM finding; DELETE FROM awaited")
         try endFirstPass()
         #expect(try centre.findings("R306") == ["R306 W1"])
     }
 
     /// The former release let a card of another kind end the search.
     @Test func aSearchEventOfAnotherKindIsGoneWhenTheFirstPassEnds() throws {
-        try fixture.upgrade(
-            from: 7,
+        try upgrade(
             changing: """
                 INSERT INTO account_event(type, scope, record, part, effect, state, subject, day, year, serial, stamp,
                     cancelled)
