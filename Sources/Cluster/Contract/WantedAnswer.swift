@@ -111,6 +111,8 @@ package struct WantedAnswer: PlainAnswer, DescribedValue {
         package var entry: SubjectAnswer.Account
         /// True if the question fits only values that a correction has removed from the notice.
         @OptionalMember package var isByRemovedValue: Bool = false
+        /// True if the question fits only values that a correction has replaced.
+        @OptionalMember package var isByFormerValue: Bool = false
         /// Line of this search; only if the request names a language.
         @OptionalMember package var text: String? = nil
     }
@@ -189,6 +191,18 @@ extension WantedAnswer {
             openLoads: answer.openLoads, freshness: answer.freshness, needsName: whole.needsName)
     }
 
+    /// Creates the mark of a listed person. No search in it is more certain than in the verdict on the question.
+    package init(_ answer: PersonFindAnswer, marking listed: SubjectAnswer) {
+        let decided = answer.wanted?.searches ?? []
+        self.init(
+            searches: WantedAnswer(answer, about: listed).searches.map { search in
+                var search = search
+                let limit = decided.first { $0.entry.number == search.entry.number }?.state ?? .perhaps
+                if limit.rank > search.state.rank { search.state = limit }
+                return search
+            })
+    }
+
     /// True if the centre has and can read all data that it should have compared.
     package var isComplete: Bool { gaps.isEmpty && refusedTerritories.isEmpty && !needsName }
 
@@ -210,7 +224,7 @@ extension WantedAnswer.Search {
     ///   - isLinkedByAct: true if an official has linked cards of `subject`.
     package init(
         _ entry: SubjectAnswer.Account, of subject: String, isMeant: Bool, isLinkedByAct: Bool = false,
-        isByRemovedValue: Bool = false
+        isByRemovedValue: Bool = false, isByFormerValue: Bool = false
     ) {
         // Names and birth date join a card to a person. Another region of birth can still show a namesake, unless
         // an official has decided. One person can have two identity documents.
@@ -221,7 +235,7 @@ extension WantedAnswer.Search {
         self.init(
             state: !isMeant || isContradicted == true ? .perhaps : isDoubted ? .askFirst : .wanted, subject: subject,
             entry: entry)
-        self.isByRemovedValue = isByRemovedValue
+        (self.isByRemovedValue, self.isByFormerValue) = (isByRemovedValue, isByFormerValue)
     }
 
     package var isArmed: Bool { entry.search?.isArmed == true }
@@ -235,7 +249,8 @@ extension WantedAnswer.Search {
 }
 
 extension PersonFindAnswer {
-    /// Returns the answer with its verdict. Persons with an open search come first. Entries keep their released order.
+    /// Returns the answer with its verdict. Holders of the asked number come first, then persons with an open search.
+    /// Entries keep their released order.
     package func answering(_ verdict: WantedAnswer) -> PersonFindAnswer {
         var (answer, wanted) = (self, verdict)
         let listed = subjects.flatMap { [($0.subject, $0.accounts)] + $0.perhaps.map { ($0.subject, $0.accounts) } }
@@ -245,7 +260,10 @@ extension PersonFindAnswer {
             verdict.searches.firstIndex { subjects.contains($0.subject) } ?? .max
         }
         answer.subjects.sort { one, other in
-            let places = [one, other].map { (place([$0.subject]), place($0.perhaps.map(\.subject))) }
+            let places = [one, other].map { person -> (Int, Int, Int) in
+                let isHolder = person.foundBy?.same.contains("number") == true
+                return (isHolder ? 0 : 1, place([person.subject]), place(person.perhaps.map(\.subject)))
+            }
             return places[0] < places[1]
         }
         for index in answer.subjects.indices {

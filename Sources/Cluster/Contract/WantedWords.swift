@@ -65,7 +65,8 @@ package struct WantedWords: Sendable {
         let (entry, search) = (found.entry, found.entry.search)
         let person = search.flatMap(person)
         let tie = entry.tie.map { Self.tie($0, in: language) }
-        let doubts = (found.isByRemovedValue ? [Self.byRemovedValue[language]] : []) + doubts(about: entry)
+        let correction = found.isByRemovedValue ? Self.byRemovedValue : found.isByFormerValue ? Self.byFormerValue : nil
+        let doubts = [correction?[language]] + doubts(about: entry)
         let measure = search.map(measure)
         let matter = [
             search.map { fill(Self.since, day($0.since)) }, search.flatMap(reason),
@@ -286,6 +287,10 @@ extension WantedWords {
         en: "a correction has removed these details from the notice",
         kk: "түзету бұл деректерді іздеу карточкасынан алып тастады",
         ru: "исправление удалило эти сведения из розыскной карточки")
+    private static let byFormerValue = Labels(
+        en: "these details match only the values before a correction",
+        kk: "бұл деректер тек түзетуге дейінгі мәндерге сәйкес келеді",
+        ru: "эти сведения совпадают только со значениями до исправления")
     private static let addName = Labels(
         en: "the IIN alone cannot be compared with notices that have no IIN; add the name and check again",
         kk: "ЖСН-ді ЖСН-і жоқ іздеу карточкаларымен салыстыру мүмкін емес; аты-жөнін қосып, қайта тексеріңіз",

@@ -45,7 +45,8 @@ struct PersonFind: NodeCommand {
                 --purpose "before a trial" --data centre
               esep person find --surname Ахметов --name Ержан --birth 1985-07-07 --basis … \\
                 --purpose … --data kz-75
-              esep person find --organisation "ТОО Ак Бидай" --basis … --purpose … --data centre
+              esep person find --organisation "ТОО Ак Бидай" --basis … --purpose … \\
+                --data centre
               esep person find --file staff.xlsx --basis … --purpose … --data centre
               esep person find --document - --basis … --purpose … --data centre
             """)

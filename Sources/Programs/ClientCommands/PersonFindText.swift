@@ -79,7 +79,7 @@ private struct PersonFindText {
             subject.blocks.isEmpty
             ? "\(called) · \(number)\(born) · subject \(subject.subject)\(linked)"
             : "subject \(subject.subject) · \(RestrictionText.text(subject.blocks))"
-        let mark = words.mark(WantedAnswer(answer, about: subject)).map { "[\($0)] " }
+        let mark = words.mark(WantedAnswer(answer, marking: subject)).map { "[\($0)] " }
         let spelling = language.word(
             "found by another spelling of the name, or without a birth date: compare the papers")
         let lines: [String?] = [

@@ -51,7 +51,7 @@ extension PersonPage {
     private func list(_ found: PersonFindAnswer, _ kept: KeptAnswers.Kept, _ visit: Visit) -> HTML {
         let words = AuditedReadWords(visit)
         let rows: [HTML] = found.subjects.map { subject in
-            let mark = WantedView(visit).mark(WantedAnswer(found, about: subject))
+            let mark = WantedView(visit).mark(WantedAnswer(found, marking: subject))
             let address = visit.link(path) + "?answer=\(kept.key)&subject=\(subject.subject)"
             var places: [String] = []
             for place in subject.records.map({ words.territory($0.territory) })

@@ -10,6 +10,8 @@ package struct WatchHit: Sendable {
     package var isMeant = false
     /// True if the question fits only what a correction has removed from the notice.
     package var isByRemovedValue = false
+    /// True if the question fits a card before its correction better than any present card.
+    package var isByFormerValue = false
     /// Persons whom the question describes, and who are perhaps this person, ascending.
     package var through: [SubjectNumber] = []
 }
@@ -56,12 +58,13 @@ struct WatchQuestion {
         _ person: WatchedPerson, _ fitting: [(statement: WatchedPerson.Statement, fit: PersonFit)],
         _ identified: inout [Identified]
     ) -> WatchHit? {
-        var (own, removed) = (PersonFit.none, PersonFit.none)
+        var (present, former, removed) = (PersonFit.none, PersonFit.none, PersonFit.none)
         var through: Set<SubjectNumber> = []
         var isParted = false
         for (statement, fit) in fitting {
             switch statement.source {
-            case .notice, .linked, .former: own = max(own, fit)
+            case .notice, .linked: present = max(present, fit)
+            case .former: former = max(former, fit)
             case .removed: removed = max(removed, fit)
             case .possible(let other), .parted(let other):
                 let facts = question.comparison(with: cards(of: person) { $0 == statement.source })
@@ -75,6 +78,7 @@ struct WatchQuestion {
                 }
             }
         }
+        let own = max(present, former)
         guard max(own, removed) > .none || !through.isEmpty else { return nil }
         if isParted, let number = question.number, !person.numbers.contains(number) { return nil }
         let isByRemovedValue = removed > own
@@ -84,7 +88,8 @@ struct WatchQuestion {
         return WatchHit(
             person: person, fit: max(own, removed, .loose), facts: facts,
             points: fitting.map { question.points(for: $0.statement.plain) }.max() ?? 0,
-            isByRemovedValue: isByRemovedValue, through: through.sorted())
+            isByRemovedValue: isByRemovedValue,
+            isByFormerValue: former > present && !isByRemovedValue && !facts.isCertain, through: through.sorted())
     }
 
     private func cards(of person: WatchedPerson, from isWanted: (WatchedPerson.Source) -> Bool) -> [PlainPerson] {

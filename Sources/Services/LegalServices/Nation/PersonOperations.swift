@@ -82,6 +82,11 @@ package struct PersonOperations: Sendable {
 
         /// The audit log names everybody who is shown.
         var shown: [SubjectNumber] { persons.flatMap { $0.person.members + $0.perhaps.shown.flatMap(\.members) } }
+
+        var notices: Set<AccountNumber> {
+            let accounts = persons.flatMap { $0.person.accounts + $0.perhaps.shown.flatMap(\.accounts) }
+            return Set(accounts.filter(\.isOpenSearch).map(\.number))
+        }
     }
 
     /// - Parameter showsSearches: true for an officer who checks a person. The answer then has the wanted verdict, and
@@ -106,7 +111,7 @@ package struct PersonOperations: Sendable {
         var listing: Listing?
         let (results, freshness) = try await wantedChecks.check([query], for: caller) { verdict throws(NodeError) in
             listing = try list(query, with: verdict.hits, showsSearches: true)
-            return listing?.shown ?? []
+            return (listing?.shown ?? [], listing?.notices ?? [])
         }
         let verdict = try results[0].get()
         guard let listing else { preconditionFailure("a verdict was returned without a call of `alsoShown`") }

@@ -37,33 +37,51 @@ struct WantedChecks {
 
     /// Returns once the watch list is loaded, and has all that the centre has confirmed. The wait holds no thread.
     func position() async throws(NodeError) -> (position: UInt64, term: Term?) {
+        try await waitForList()
+        return try await persons.acts.leaderPosition()
+    }
+
+    private func waitForList() async throws(NodeError) {
         do throws(StorageError) {
             try await store.watch.waitUntilCurrent()
         } catch {
             throw NodeError(error)
         }
-        return try await persons.acts.leaderPosition()
     }
 
     /// Checks the queries, and commits one audit log entry for each. A query that meets a damaged record fails alone.
     ///
-    /// - Parameter alsoShown: returns further subjects that the caller shows with a verdict.
+    /// - Parameter alsoShown: reads the further subjects and open notices that the caller shows with a verdict.
     func check(
         _ queries: [SubjectQuery], for caller: Caller,
-        alsoShown: (WantedVerdict) throws(NodeError) -> [SubjectNumber] = { _ in [] }
+        alsoShown: (WantedVerdict) throws(NodeError) -> (subjects: [SubjectNumber], notices: Set<AccountNumber>) = {
+            _ in ([], [])
+        }
     ) async throws(NodeError) -> (results: [Result<WantedVerdict, NodeError>], freshness: [FreshnessAnswer]) {
+        // Read before the wait, so that the list has at least this revision.
+        let revision = store.revision
         let (position, term) = try await position()
         let freshness = persons.overview.freshness(of: try persons.coverage().seats)
         var results = [Result<WantedVerdict, NodeError>](repeating: .failure(Self.changing), count: queries.count)
         var audited: [Int: Set<SubjectNumber>] = [:]
+        // Notices that the caller showed in the last round, and that the verdict lacked.
+        var unmatched: [Int: Set<AccountNumber>] = [:]
         var rows = Array(queries.indices)
         for _ in 0..<Self.maxRounds {
             var reads: [AuditedRead] = []
+            var (doubted, changed): (Set<Int>, Set<Int>) = ([], [])
             for row in rows {
                 do throws(NodeError) {
                     let verdict = try verdict(on: queries[row], freshness: freshness)
-                    let shown = verdict.subjects.union(try alsoShown(verdict))
+                    let further = try alsoShown(verdict)
+                    let shown = verdict.subjects.union(further.subjects)
                     results[row] = .success(verdict)
+                    if !further.notices.isEmpty {
+                        // A notice of the last round is older than this verdict, so it does not fit the question.
+                        let lacking = further.notices.subtracting(verdict.hits.flatMap(\.person.notices).map(\.number))
+                        if !lacking.isSubset(of: unmatched[row] ?? []) { doubted.insert(row) }
+                        unmatched[row] = lacking
+                    }
                     guard audited[row]?.isSuperset(of: shown) != true else { continue }
                     audited[row, default: []].formUnion(shown)
                     reads.append(AuditedRead(subjects: shown.sorted(), terms: queries[row].words))
@@ -72,17 +90,22 @@ struct WantedChecks {
                     results[row] = .failure(error)
                 }
             }
-            guard !reads.isEmpty else { return (results, freshness) }
-            try await persons.acts.journal("person.find", reads, at: position, caller)
-            try persons.acts.requireLeadership(in: term)
-            // A restriction that was applied during the commit must reach the answer.
-            var changed: [Int] = []
-            for row in rows {
-                guard case .success(let verdict) = results[row] else { continue }
-                let isCurrent = try notices.areCurrent(verdict.hits.map(\.person))
-                if verdict.isOutdated || !isCurrent { changed.append(row) }
+            if !doubted.isEmpty {
+                // A notice can have been committed between the verdict and the caller's read.
+                try await waitForList()
+                if store.revision != revision { changed = doubted }
             }
-            rows = changed
+            if !reads.isEmpty {
+                try await persons.acts.journal("person.find", reads, at: position, caller)
+                try persons.acts.requireLeadership(in: term)
+                // A restriction that was applied during the commit must reach the answer.
+                for row in rows {
+                    guard case .success(let verdict) = results[row] else { continue }
+                    let isCurrent = try notices.areCurrent(verdict.hits.map(\.person))
+                    if verdict.isOutdated || !isCurrent { changed.insert(row) }
+                }
+            }
+            rows = changed.sorted()
             if rows.isEmpty { return (results, freshness) }
         }
         throw Self.changing
@@ -188,7 +211,8 @@ struct WantedChecks {
             }
             return WantedAnswer.Search(
                 entry, of: hit.person.number.map { String($0.number) } ?? "", isMeant: hit.isMeant,
-                isLinkedByAct: described.isLinkedByAct, isByRemovedValue: hit.isByRemovedValue)
+                isLinkedByAct: described.isLinkedByAct, isByRemovedValue: hit.isByRemovedValue,
+                isByFormerValue: hit.isByFormerValue)
         }
     }
 }
