@@ -63,6 +63,40 @@ struct PersonQuestionTests {
         #expect(party.birthDay == Day(text: "1985-07-07"))
     }
 
+    @Test(arguments: [
+        (request(document: "055500001, AA7654329"), "document"), (request(document: "055500001 055500002"), "document"),
+        (request(document: "055 500 001 / AA 765 43 29"), "document"), (request(document: "850707100017"), "document"),
+        (request("Ким", "Олег", document: "ИИН 850707100017"), "document"),
+        (request(iin: "900101300017", document: "850707 100 017"), "document"),
+        (request("Петров Иван Ильич, Шевченко Григорий Николаевич"), "surname"),
+        (request("Петров Иван Ильич Шевченко Григорий Николаевич"), "surname"),
+        (request("Петров Иван\nШевченко Григорий"), "surname"), (request(nil, "Петров И. и Шевченко Г."), "name"),
+        (request("Ж?мабаев", "Ержан"), "surname"), (request("Ким", "Ер\u{FFFD}али"), "name"),
+        (request("РЁРµРІС‡РµРЅРєРѕ", "Олег"), "surname"), (request("Ким", "Ð¨ÐµÐ²"), "name"),
+        (request("MÃ¼ller", "Hans"), "surname"), (request("акционерное общество"), "surname"),
+    ])
+    func aTextThatWouldBeMisreadIsRefusedByCentreAndOffice(request: PersonFindRequest, field: String) {
+        let centre = #expect(throws: NodeError.self) { _ = try SubjectQuery(request) }
+        let office = #expect(throws: NodeError.self) { _ = try SoughtFacts(RecordSearchRequest(request)) }
+        #expect(centre?.field == field && office?.field == field)
+    }
+
+    @Test(arguments: [
+        request(document: "45 09 118822, выдан 12.03.2015, код 770-001"),
+        request(iin: "850707100017", document: "850707100017"), request("Ким, Олег Иванович"),
+        request("Ким Олег, 1985 года рождения"), request("Петрович Иван Ильич"), request("Лі", "Рі"),
+        request("NOVÁK", "MÍŠA"), request("ТОО Белые Рога и Черные Копыта"),
+    ])
+    func oneNameOrNumberWithRemarksIsSearched(request: PersonFindRequest) throws { _ = try SubjectQuery(request) }
+
+    @Test(arguments: ["ТОО", "ЖШС «»", "joint stock company", "ТОО Нан, АО Астык", "ТОО ?анат", "РЁРµРІ"])
+    func anOrganisationNeedsOneReadableName(name: String) {
+        var request = Self.request()
+        request.organisation = name
+        let error = #expect(throws: NodeError.self) { _ = try SubjectQuery(request) }
+        #expect(error?.field == "organisation")
+    }
+
     @Test func aWholeNameIsDividedBesideANumberToo() throws {
         let query = try SubjectQuery(Self.request(iin: "850707100017", "-", "Ким О. И."))
         #expect(query.party.name == .init(surname: "Ким О. И.", name: "", patronymic: ""))
@@ -75,7 +109,7 @@ struct PersonQuestionTests {
 
     @Test(arguments: ["ТОО «Ак Бидай»", "ТОО Строй 2000", "АО «Фирма 21»"])
     func theNameOfAnOrganisationCanStandInTheSurname(name: String) throws {
-        let bin = "960440000016"
+        let bin = try #require((0...9).map { "96044000001\($0)" }.first(where: Identification.hasValidCheckDigit))
         var request = Self.request(name)
         #expect(try SubjectQuery(request).party.entityNames == [name])
         request.bin = bin

@@ -92,6 +92,27 @@ struct ConvictionCertificateTests {
         #expect(throws: NodeError.self) { try ConvictionCertificate.names(of: Self.request(surname, name)) }
     }
 
+    @Test(arguments: [
+        ("Ц.", "В.", false), ("Цой", "В", false), ("Ц", "Вячеслав", false), ("Цой", "Вяч.", false),
+        ("Цой В.И.", "-", false), ("О", "И", false), ("Ю", "Олег", true), ("Rahman", "Md. Karim", true),
+    ])
+    func aCertificateNeedsNamesInFull(surname: String, name: String, isAccepted: Bool) {
+        let names = try? ConvictionCertificate.names(of: Self.request(surname, name))
+        #expect(names == (isAccepted ? [surname, name] : nil))
+    }
+
+    @Test func anotherIINWithAnotherPatronymicExcludesANamesake() async throws {
+        let nodes = try await JoinedNodes()
+        let catalogue = nodes.node.catalogue.newest
+        let edits = [("850707100017", "850707100027"), ("039911225", "039911226"), ("Нұрланұлы", "Болатұлы")]
+        let fine = edits.reduce(try #require(catalogue.kind("AD-1")).example) { $0.replacing($1.0, with: $1.1) }
+        try await nodes.register(cards: [try #require(catalogue.kind("CT-1")).example, fine])
+        try await nodes.untilAccountsAreDerived()
+        let text = try await nodes.certificate("850707100027", "Әбдірахманов", "Қайрат", "1985-07-07")
+        #expect(text.contains(ConvictionCertificate.none.kk))
+        try await nodes.close()
+    }
+
     private static func request(_ surname: String, _ name: String) -> CertificateRequest {
         CertificateRequest(
             iin: "850707100017", surname: surname, name: name, birth: "1985-07-07", basis: "request 1",

@@ -102,6 +102,8 @@ struct PersonListTests {
         let text = "ФИО;Ту?ан жылы\r\nКим Олег;1985\r\n?асенов Ержан;1990\r\n"
         #expect(try read(windows1251(text)) == ["Ким Олег|1985", "?асенов Ержан|1990|!"])
         #expect(try read(Array("Name\nM".utf8) + [0xFC] + "ller Hans".utf8) == ["M?ller Hans|!"])
+        // These bytes are Ким Олег in KOI8-R.
+        #expect(try read(windows1251("Name\nлЙН пМЕЗ\nKim Oleg")) == ["лЙН пМЕЗ|!", "Kim Oleg"])
         let wide: [UInt8] = "\r\n850707100017\r\n900101300017\r\n".utf8.flatMap { [$0, 0] }
         #expect(try read([0xFF, 0xFE] + wide) == Self.numbers)
     }

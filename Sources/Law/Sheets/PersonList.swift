@@ -8,8 +8,11 @@ package enum PersonList {
     package static func rows(in file: [UInt8]) throws(FileProblem) -> [PersonRow] {
         guard file.count <= byteLimit else { throw tooLong }
         var tables: [(name: String, rows: [SheetRow])]
+        var isEncodingGuessed = false
         switch FileKind(head: Array(file.prefix(64))) {
-        case .text, .empty: tables = [("", try textRows(file))]
+        case .text, .empty:
+            let text = try decoded(file)
+            (tables, isEncodingGuessed) = ([("", try textRows(text.bytes))], text.isGuessed)
         case .zip:
             guard let book = try Workbook(ZipFile(file), byteLimit: 4 * byteLimit) else { throw noTable }
             tables = book.sheets.map { ($0.name, $0.rows) }
@@ -22,7 +25,21 @@ package enum PersonList {
         }
         guard rows.contains(where: \.canBeAsked) else { throw nobody }
         guard rows.count <= rowLimit else { throw tooLong }
-        return rows
+        return isEncodingGuessed ? doubtingEncoding(of: rows) : rows
+    }
+
+    /// Only a known Cyrillic heading proves that a file is in Windows-1251. KOI8-R also decodes to Cyrillic letters.
+    private static func doubtingEncoding(of rows: [PersonRow]) -> [PersonRow] {
+        func isCyrillic(_ text: String) -> Bool { text.contains { $0.isLetter && !$0.isASCII } }
+        let headings = Set(rows.flatMap(\.compared))
+        if headings.contains(where: { isCyrillic($0) && PersonColumn(heading: $0).isFact }) { return rows }
+        return rows.map { row in
+            var row = row
+            if ([row.facts] + row.alternatives).contains(where: { $0.values.contains(where: isCyrillic) }) {
+                row.faults.append(unknownEncoding)
+            }
+            return row
+        }
     }
 
     /// Returns a sentence that names the columns that were compared, and one for the others, if there are any.
@@ -50,14 +67,16 @@ package enum PersonList {
         }
     }
 
-    private static func textRows(_ file: [UInt8]) throws(FileProblem) -> [SheetRow] {
-        let text: [UInt8]
+    private static func decoded(_ file: [UInt8]) throws(FileProblem) -> (bytes: [UInt8], isGuessed: Bool) {
         do throws(TextDecoder.Fault) {
-            text = try TextDecoder.text(of: file)
+            return (try TextDecoder.text(of: file), false)
         } catch {
             guard error.reason == .notUnicode else { throw FileProblem(error) }
-            text = windows1251(file)
+            return (windows1251(file), true)
         }
+    }
+
+    private static func textRows(_ text: [UInt8]) throws(FileProblem) -> [SheetRow] {
         guard text.count(where: { $0 == 0x0A || $0 == 0x0D || Separator.separators.contains($0) }) <= cellLimit
         else { throw tooLong }
         // Names and headings can contain commas, so a comma must divide more rows than any other separator.
@@ -101,6 +120,10 @@ package enum PersonList {
     private static let partlyIgnoredNote = Labels(
         en: "Columns not compared in some rows", kk: "Кейбір жолдарда салыстырылмаған бағандар",
         ru: "В части строк не сравнивались столбцы")
+    private static let unknownEncoding = Labels(
+        en: "The file's encoding is unknown, so the letters can be wrong. Save it as a workbook or as CSV in UTF-8.",
+        kk: "Файлдың кодтауы белгісіз, әріптер қате болуы мүмкін. Оны Excel кітабы не UTF-8 CSV түрінде сақтаңыз.",
+        ru: "Кодировка файла неизвестна, буквы могут быть неверны. Сохраните его как книгу Excel или как CSV в UTF-8.")
     private static let noTable = FileProblem(
         Labels(
             en: "The file is neither a workbook nor a text. Nobody was checked.",

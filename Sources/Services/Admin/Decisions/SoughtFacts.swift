@@ -28,6 +28,7 @@ package struct SoughtFacts {
         }
         if let document = try Self.text(request.document, of: "document") {
             guard PaperNumber(document) != nil else { throw Self.noDocument(document) }
+            try TypedFact(text: document, field: "document").requireOneDocument(besides: party.iin)
             party.documentNumbers = [document]
         }
         if let birth = try Self.text(request.birth, of: "birth") { try setBirth(birth, today: today) }
@@ -92,7 +93,7 @@ package struct SoughtFacts {
     }
 
     /// Russian and Kazakh words that follow a birth date, without their dots.
-    private static let bornWords: Set<String> = [
+    static let bornWords: Set<String> = [
         "г", "р", "гр", "год", "года", "рожд", "рождения", "ж", "т", "жт", "жылы", "туған",
     ]
 
@@ -101,12 +102,15 @@ package struct SoughtFacts {
     private mutating func setName(_ request: RecordSearchRequest, today: Day) throws(NodeError) {
         let fields = ["surname", "name", "patronymic"]
         let typed = try zip(fields, [request.surname, request.name, request.patronymic]).map {
-            field, text throws(NodeError) in try Self.text(text, of: field) ?? ""
+            field, text throws(NodeError) in try Self.personName(text, of: field)
         }
         let given = typed.filter { !$0.isEmpty }
         let isAlone = given.count == 1 && party.birthDay == nil && year == nil
         let canBeEntity = isAlone && (!typed[0].isEmpty || Self.isWholeName(given[0]))
-        if canBeEntity { party.entityNames = given }
+        if canBeEntity {
+            if party.bin == nil { try TypedFact(text: given[0], field: "surname").requireOneOrganisation() }
+            party.entityNames = given
+        }
         var parts: [String] = []
         for (field, text) in zip(fields, typed) {
             let split = Self.splittingBirth(text, today: today)
@@ -126,6 +130,15 @@ package struct SoughtFacts {
         }
         party.name = PartyIdentity.Name(surname: parts[0], name: parts[1], patronymic: parts[2])
         if !canBeEntity { try requireComparableLength() }
+    }
+
+    /// Checks the text as it was typed, because line breaks and invisible characters are evidence.
+    private static func personName(_ typed: String?, of field: String) throws(NodeError) -> String {
+        guard let typed, let name = try text(typed, of: field) else { return "" }
+        let fact = TypedFact(text: typed, field: field)
+        try fact.requireUndamaged()
+        try fact.requireOnePerson()
+        return name
     }
 
     /// Throws if the matcher would compare only the beginning of the name. An organisation's name can be longer.

@@ -15,6 +15,11 @@ extension SubjectQuery {
                 field: name)
         }
         let organisation = try SoughtFacts.text(request.organisation, of: "organisation")
+        if let typed = request.organisation, organisation != nil {
+            let fact = TypedFact(text: typed, field: "organisation")
+            try fact.requireUndamaged()
+            try fact.requireOneOrganisation()
+        }
         var person = request
         person.organisation = nil
         let facts = try SoughtFacts(RecordSearchRequest(person))

@@ -56,7 +56,8 @@ package struct ConvictionCertificate {
         if day < SystemClock.today { found = try await persons.findPersons(byNumber, caller: caller) }
         // Others can have the number on a card, too.
         if let subject { found.subjects.removeAll { $0.subject != String(subject.number.number) } }
-        let named = try await namesakes(byName, of: subject, caller)
+        var named = try await namesakes(byName, of: subject, caller)
+        if let subject { try removeStrangers(to: subject, from: &found, and: &named) }
         if let subject { try Self.requireNone(persons.blocks(besides: subject.number)) }
         let inForce = try Self.convictions(of: found, among: named, in: edition)
         try requireNoHold(about: found, among: named, in: edition)
@@ -135,6 +136,23 @@ package struct ConvictionCertificate {
         return named
     }
 
+    /// Removes the namesakes who have both another IIN and another patronymic. Another IIN alone can be mistyped.
+    private func removeStrangers(
+        to person: StoredSubject, from found: inout PersonFindAnswer, and named: inout PersonFindAnswer
+    ) throws(NodeError) {
+        var strangers: Set<String> = []
+        for subject in Set(found.subjects.flatMap(\.perhaps).map(\.subject) + named.subjects.map(\.subject)) {
+            guard let number = UInt64(subject) else { continue }
+            let other = try NodeError.translated(disclosure.persons.store.subjects.subject(SubjectNumber(number)))
+            let facts = PersonComparison(person.identities, other.identities).different
+            if facts.contains(.number), facts.contains(.patronymic) { strangers.insert(subject) }
+        }
+        named.subjects.removeAll { strangers.contains($0.subject) }
+        for place in found.subjects.indices {
+            found.subjects[place].perhaps.removeAll { strangers.contains($0.subject) }
+        }
+    }
+
     /// Returns surname and first name, or the only name of a person. The request has `-` for the other one: if it could
     /// be empty, a forgotten first name would hide the convictions of namesakes.
     static func names(of request: CertificateRequest) throws(NodeError) -> [String] {
@@ -146,7 +164,29 @@ package struct ConvictionCertificate {
                 remedy: "Write - for a name that the identity document does not have.",
                 field: names.first == request.surname ? "name" : "surname")
         }
+        for (field, text) in zip(["surname", "name"], fields) where names.contains(text) {
+            guard isAbbreviated(text, isOnlyName: names.count == 1) else { continue }
+            throw NodeError(
+                .invalid, "A certificate needs surname and first name. Nothing was shown.",
+                remedy: "Enter each name in full, as in the identity document.", field: field)
+        }
+        guard names.contains(where: Names.hasWord) else {
+            throw NodeError(
+                .invalid, "A certificate needs surname and first name. Nothing was shown.",
+                remedy: "Enter each name in full, as in the identity document.", field: "name")
+        }
         return names
+    }
+
+    /// True if a field has only initials or shortened words, or if an only name has one of them. A vowel without a dot
+    /// can be a whole name, such as the Korean Ю.
+    private static func isAbbreviated(_ text: String, isOnlyName: Bool) -> Bool {
+        let words = text.replacing(".", with: ". ").split(whereSeparator: \.isWhitespace).map(String.init)
+        let whole = words.filter { word in
+            !word.hasSuffix(".")
+                && (Names.hasWord(word) || word.count == 1 && "аеиоуэюяaeiouy".contains(word.lowercased()))
+        }
+        return whole.isEmpty || isOnlyName && whole.count < words.count
     }
 
     /// Returns false if the cards with the IIN name somebody else, such as after a typing error that gives a valid
