@@ -16,7 +16,8 @@ struct PlainPersonTests {
         ("Чжао Цзюань", "ZHAO JUAN"), ("王 秀英", "Ван Сюин"), ("ბერიძე გიორგი", "Beridze Giorgi"),
         ("Гончаренко Григорий", "Honcharenko Hryhorii"), ("Нойман Хайнц", "Neumann Heinz"),
         ("Дюбуа Франсуа", "Dubois François"), ("Ходжаев Уткир", "Xoʻjayev Oʻtkir"),
-        ("Жүсіпова Ләззат", "Yussupova Lyazzat"),
+        ("Жүсіпова Ләззат", "Yussupova Lyazzat"), ("Чхве Ёнхи", "Choi Younghee"),
+        ("Руссо Франсуа", "Rousseau François"),
     ]
 
     private func fit(_ question: String, year: Int? = nil, _ card: String) -> PersonFit {
@@ -136,7 +137,91 @@ struct PlainPersonTests {
         #expect(PlainPerson(PartyIdentity("Ақ_Бидай - - -")).fit(card) == .loose)
     }
 
+    @Test func spanishFrenchAndKoreanSpellingsFitWithoutABirthDate() {
+        let cases = [
+            ("Jimenez Jorge", "Хименес Хорхе"), ("Rousseau François", "Руссо Франсуа"), ("Choi Younghee", "Чхве Ёнхи"),
+            ("Rousseau Francois", "Руссо Франсуа"), ("Park Seoyeon", "Пак Соён"),
+        ]
+        for (question, card) in cases {
+            #expect(fit("\(question) - -", "\(card) - 1985-07-17") == .loose, "\(question)")
+        }
+    }
+
+    @Test func aSoleTraderIsAPerson() {
+        let person = PlainPerson(PartyIdentity("Шевченко Григорий Николаевич 1981-06-18"))
+        let cases = [
+            ("ИП Шевченко Григорий Николаевич", PersonFit.loose), ("ИП «Шевченко Г.Н.»", .loose),
+            ("Шевченко Григорий ЖК", .loose), ("ИП Шевченко Олег", .none), ("ТОО Шевченко Григорий", .none),
+        ]
+        for (name, fit) in cases {
+            var party = PartyIdentity(slot: 1, isEntity: true)
+            party.entityNames = [name]
+            let trader = PlainPerson(party)
+            for (question, card) in [(trader, person), (person, trader)] {
+                #expect(question.fit(card) == fit, "\(name)")
+                #expect(fit == .none || question.probes.contains(where: card.keys.contains), "\(name)")
+            }
+        }
+    }
+
+    @Test func initialsFitOnlyWordsThatBeginWithThem() {
+        let card = "Цой Вячеслав Олегович 1981-06-18"
+        for question in ["Ц. В. -", "Ц. В. О.", "Ц.В.О. - -", "Ц Вячеслав -", "Цой В._Олегович -"] {
+            #expect(fit("\(question) 1981-06-18", card) == .loose && fit(card, "\(question) 1981-06-18") == .loose)
+        }
+        for question in ["Ц. А. -", "К. В. -", "Ц. - -", "К. Вячеслав -"] {
+            #expect(fit("\(question) 1981-06-18", card) == .none, "\(question)")
+        }
+        #expect(fit("Ю Олег - 1981-06-18", "Ю Олег - 1981-06-18") == .close)
+        #expect(fit("Ю Олег - -", "Юдин Олег - -") == .loose && fit("Ю Олег - -", "Ким Олег - -") == .none)
+    }
+
     // MARK: Properties
+
+    @Test func aFurtherWordInAWholeNameNeverRemovesAHit() {
+        var dice = Dice(seed: 138)
+        for round in 0..<60 {
+            let name = Self.spellings[dice.below(Self.spellings.count)].card
+            guard name.unicodeScalars.allSatisfy({ $0.value < 0x530 }) else { continue }
+            let fields = "\(name) Николаевич 1985-07-17"
+            var words = name.split(separator: " ").map(String.init)
+            for extra in ["гр.", "ИП", "(Ким)", "Мария", "Николаевич"].shuffled(using: &dice) {
+                words.insert(extra, at: extra == "Николаевич" ? words.count : dice.below(words.count + 1))
+                let whole = words.joined(separator: "_") + " - - " + (round % 2 == 0 ? "-" : "1985-01-01")
+                for (asked, stated) in [(whole, fields), (fields, whole)] {
+                    let (question, card) = (PlainPerson(PartyIdentity(asked)), PlainPerson(PartyIdentity(stated)))
+                    #expect(question.fit(card) > .none, "\(asked) misses \(stated)")
+                    #expect(question.probes.contains(where: card.keys.contains), "\(asked) misses \(stated)")
+                }
+                #expect(fit(whole, "Жетписбаев Даулет Николаевич 1985-07-17") == .none, "\(whole)")
+            }
+        }
+    }
+
+    @Test func aFurtherInitialNeverRemovesAHit() {
+        let parts = [["-", "Ш.", "Шевченко"], ["-", "Г.", "Григорий"], ["-", "Н.", "Николаевич"]]
+        // Each digit of a number to the base 3 selects nothing, the initial or the word.
+        let steps = [1, 3, 9]
+        func person(_ number: Int, _ birth: String) -> PlainPerson {
+            let words = zip(parts, steps).map { $0[number / $1 % 3] }
+            return PlainPerson(PartyIdentity((words + [birth]).joined(separator: " ")))
+        }
+        let cards = (0..<27).map { person($0, "1981-06-18") }
+        for birth in ["1981-06-18", "1981-01-01", "-"] {
+            let questions = (0..<27).map { person($0, birth) }
+            for asked in 0..<27 {
+                for stated in 0..<27 where questions[asked].fit(cards[stated]) > .none {
+                    #expect(questions[asked].probes.contains(where: cards[stated].keys.contains))
+                    for step in steps where asked / step % 3 < 2 {
+                        #expect(questions[asked + step].fit(cards[stated]) > .none, "\(asked) \(step) \(stated)")
+                    }
+                    for step in steps where stated / step % 3 < 2 {
+                        #expect(questions[asked].fit(cards[stated + step]) > .none, "\(asked) \(stated) \(step)")
+                    }
+                }
+            }
+        }
+    }
 
     private enum Fact: CaseIterable { case surname, name, patronymic, year, date, paper, iin }
 
@@ -179,7 +264,9 @@ struct PlainPersonTests {
         func pick<Value>(_ values: [Value]) -> Value { values[dice.below(values.count)] }
         func party() -> PartyIdentity {
             let words = [
-                pick(["Ахметов", "Akhmetoff", "Ахнетов", "Ахметов-Ким", "Ахметов_Ерлан", "Ким", "Кин", "Ерлан", "-"]),
+                pick([
+                    "Ахметов", "Akhmetoff", "Ахнетов", "Ахметов-Ким", "Ахметов_Ерлан", "Ким", "Кин", "Ерлан", "А.", "-",
+                ]),
                 pick(["Ерлан", "Yerlan", "Ержан", "Ахмет", "Ахметов", "Е.", "Ерлан_Али", "нет", "-"]),
                 pick(["Болатұлы", "Bulatovich", "Серікұлы", "Б.", "-", "-"]),
                 pick(["1985-07-17", "1985-07-11", "1958-07-17", "1985-01-01", "1986-01-01", "1961-02-23", "-", "-"]),

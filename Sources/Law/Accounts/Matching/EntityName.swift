@@ -22,6 +22,20 @@ package enum EntityName {
         "limited liability company", "joint stock company",
     ].map { words(of: $0).map(formKey) }.sorted { $0.count > $1.count }
 
+    /// Legal forms under which a person trades in the person's own name.
+    private static let personalForms: [[String]] = [
+        "ИП", "ЖК", "КХ", "ФХ", "ШҚ", "индивидуальный предприниматель", "жеке кәсіпкер", "крестьянское хозяйство",
+        "фермерское хозяйство", "шаруа қожалығы",
+    ].map { words(of: $0).map(formKey) }
+
+    /// Returns a sole trader's name without the legal form; nil for the name of another organisation.
+    static func soleTrader(_ name: String) -> String? {
+        let words = words(of: name)
+        let keys = words.map(formKey)
+        let isPersonal = personalForms.contains { keys.starts(with: $0) || keys.suffix($0.count).elementsEqual($0) }
+        return isPersonal ? withoutForm(words).joined(separator: " ") : nil
+    }
+
     /// Returns a key that is equal for a name with any legal form, quotes and alphabet: `ТОО «Ак Бидай»`, `Ақ Бидай`
     /// and `Ak Bidai LLP`. It is empty for a text without letters and digits.
     package static func key(_ name: String) -> String {

@@ -37,10 +37,13 @@ struct NameAgreement {
             let isTelling = surname?.percent ?? 0 >= Self.tellingSurname
             if isTelling, !isOtherSex, patronymic?.percent ?? .max >= WordLikeness.faint { return true }
             guard lowest >= WordLikeness.faint else { return false }
-            return words(atLeast: WordLikeness.mistyped) > 0
+            return words(atLeast: WordLikeness.mistyped) > 0 || hasTwoInitials
                 || bestPair { $0.isInitial ? 0 : $0.percent } >= Self.twoFaintWords
         }
     }
+
+    /// True if two parts agree at least in their initials.
+    private var hasTwoInitials: Bool { bestPair { $0.isSimilar ? 1 : 0 } == 2 }
 
     private var isEnoughWithYear: Bool { anchored >= WordLikeness.near && !isContradicted }
 

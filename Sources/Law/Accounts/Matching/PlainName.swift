@@ -13,6 +13,8 @@ struct PlainName: Sendable {
 
     /// Different words that count in one place, so that no card makes a comparison slow.
     static let maxTerms = 32
+    /// Words of a whole name that are tried as the first name.
+    private static let maxWordsOfWholeName = 10
 
     private(set) var terms: [Term] = []
 
@@ -22,13 +24,13 @@ struct PlainName: Sendable {
     /// - Parameter names: the present name, if there is one, comes first.
     static func divisions(of names: [PartyIdentity.Name]) -> [PlainName] {
         let undivided = names.filter { !isWord($0.name) }.prefix(2).flatMap(divided)
-        return ([PlainName(names)] + undivided.map { PlainName([$0]) }).filter { !$0.terms.isEmpty }
+        return [PlainName(names)] + undivided.map { PlainName([$0]) }
     }
 
     /// Returns a whole name in either order, and with a first name of several words.
     private static func divided(_ name: PartyIdentity.Name) -> [PartyIdentity.Name] {
         var words: [String] = []
-        for word in name.surname.split(whereSeparator: { $0.isWhitespace || $0 == "." || $0 == "," }).map(String.init) {
+        for word in name.surname.split(whereSeparator: { $0 == "." || isSeparator($0) }).map(String.init) {
             // Бакыт уулу is one surname, and Али оглы one patronymic.
             if !words.isEmpty, isParticle(word), Names.isPatronymic(words[words.count - 1] + word) {
                 words[words.count - 1] += " " + word
@@ -50,7 +52,22 @@ struct PlainName: Sendable {
         return [
             plain, whole(last, words.dropLast(), name.patronymic), whole(first, middle, last),
             whole(last, words.prefix(1), middle.joined(separator: " ")),
-        ]
+        ] + withExtraWords(Array(words.prefix(maxWordsOfWholeName)), patronymic: name.patronymic)
+    }
+
+    /// Returns each word as the first name, with the others as parts of the surname. So a title, a former surname or
+    /// an alias hides no word that agrees. A part is never exact, so these divisions identify no person.
+    private static func withExtraWords(_ words: [String], patronymic: String) -> [PartyIdentity.Name] {
+        let last = isWord(patronymic) ? nil : words.indices.dropFirst().last { Names.isPatronymic(words[$0]) }
+        return words.indices.filter { $0 != last && !isParticle(words[$0]) }.compactMap { given in
+            // Before the first name, such a word is a surname: Рабинович.
+            let father = last.flatMap { $0 > given ? $0 : nil }
+            let rest = words.indices.filter { $0 != given && $0 != father }.map { words[$0] }
+            guard rest.count > 1 else { return nil }
+            return PartyIdentity.Name(
+                surname: rest.joined(separator: " "), name: words[given],
+                patronymic: father.map { words[$0] } ?? patronymic)
+        }
     }
 
     private init(_ names: [PartyIdentity.Name]) {
@@ -59,7 +76,7 @@ struct PlainName: Sendable {
             add(name.surname, as: .surname, besides: [first, patronymic])
             if Self.isWord(first) { add(first, as: .name) }
             guard Self.isWord(patronymic) else { continue }
-            insert(patronymic, as: .patronymic, isPart: false)
+            add(patronymic, as: .patronymic)
             // The second half of a first name is often entered as the patronymic: Ван Сяо Мин.
             if Self.isWord(first), !Names.isPatronymic(patronymic), !Names.isMissing(patronymic) {
                 insert(first + " " + patronymic, as: .name, isPart: true)
@@ -93,10 +110,12 @@ struct PlainName: Sendable {
 
     /// Returns the words of a text without initials and particles; nothing for a single word.
     private static func parts(of text: String) -> [String] {
-        guard text.utf8.contains(where: { $0 == UInt8(ascii: "-") || $0 == UInt8(ascii: " ") }) else { return [] }
-        let words = text.split { $0 == "-" || $0 == " " || $0 == "," }.map(String.init)
+        guard text.utf8.contains(where: { $0 < UInt8(ascii: "A") }) else { return [] }
+        let words = text.split { $0 == "-" || isSeparator($0) }.map(String.init)
         return words.count > 1 ? words.filter { !$0.contains(".") && !isParticle($0) }.prefix(maxTerms).map(\.self) : []
     }
+
+    private static func isSeparator(_ sign: Character) -> Bool { sign.isWhitespace || ",;/()".contains(sign) }
 
     private static func isParticle(_ word: String) -> Bool { PersonFacts.particles.contains(word.lowercased()) }
 
@@ -135,12 +154,8 @@ struct PlainName: Sendable {
         return best
     }
 
-    /// Compares an initial (`PlainWord.initials`) with the words in a place. Returns nil if either is missing.
-    func likeness(ofInitial initial: UInt64, in place: Place) -> WordLikeness? {
-        guard initial != 0, has(place) else { return nil }
-        let agrees = terms.contains { $0.place == place && $0.word.initials & initial != 0 }
-        return WordLikeness(percent: agrees ? WordLikeness.strong : 0, isInitial: true)
-    }
+    /// Returns the `PlainWord.initials` of all words in a place.
+    func initials(in place: Place) -> UInt64 { terms.reduce(0) { $1.place == place ? $0 | $1.word.initials : $0 } }
 }
 
 extension Unicode.Scalar {

@@ -44,7 +44,7 @@ extension PlainPerson {
             let isSame = word.isExact && (!best.isCrossed || fact == .patronymic)
             facts.append((fact, isSame ? .same : word.isSimilar ? .near : .different))
         }
-        let initials = words.compactMap(\.1).filter(\.isInitial)
+        let initials = self.initials.isEmpty ? [] : words.compactMap(\.1).filter(\.isInitial)
         if !initials.isEmpty { facts.append((.initials, initials.allSatisfy { $0.percent > 0 } ? .same : .different)) }
         return facts
     }

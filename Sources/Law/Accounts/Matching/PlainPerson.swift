@@ -14,8 +14,7 @@ package struct PlainPerson: Sendable {
     package let number: String?
     package let isEntity: Bool
     let names: [PlainName]
-    /// Initials that a question gives instead of first name and patronymic (`PlainWord.initials`); 0 for none.
-    let initials: (name: UInt64, patronymic: UInt64)
+    let initials: PlainInitials
     /// True if the person has one name, and the other field says so: `Suharjono -`.
     private let hasSingleName: Bool
     let birth: PlainBirth
@@ -28,12 +27,18 @@ package struct PlainPerson: Sendable {
     /// - Parameter year: the year of birth, if a question has no date.
     package init(_ party: PartyIdentity, year: Int? = nil) {
         (number, isEntity) = (party.isEntity ? party.bin : party.ownNumber, party.isEntity)
-        var present = party.name
-        initials = present?.removeInitialsForComparison() ?? (0, 0)
-        let all = [present, party.documentName].compactMap(\.self) + party.previousNames.prefix(Self.maxValues)
-        names = party.isEntity ? [] : PlainName.divisions(of: all)
+        var present = party.isEntity ? Self.soleTrader(in: party) : party.name
+        var initials = PlainInitials()
+        if var name = present {
+            initials = PlainInitials(removingFrom: &name)
+            present = name
+        }
+        self.initials = initials
+        let others = party.isEntity ? [] : [party.documentName].compactMap(\.self) + party.previousNames
+        let all = (present.map { [$0] } ?? []) + others.prefix(Self.maxValues)
+        names = PlainName.divisions(of: all).filter { !$0.terms.isEmpty || !initials.isEmpty }
         let isFilled = present.map { !$0.surname.isEmpty && !$0.name.isEmpty } ?? false
-        hasSingleName = isFilled && initials == (0, 0) && Self.wordCount(of: names) == 1
+        hasSingleName = isFilled && initials.isEmpty && Self.wordCount(of: names) == 1
         birth = PlainBirth(party, year: year)
         papers = Array(party.paperNumbers.prefix(Self.maxValues))
         let alone = party.name.flatMap { $0.name.isEmpty && $0.patronymic.isEmpty ? [$0.surname] : nil } ?? []
@@ -41,6 +46,13 @@ package struct PlainPerson: Sendable {
             .filter { !$0.isEmpty }.map(UInt64.init(hashing:))
         sex = party.sex == "U" ? nil : party.sex
         citizenship = party.citizenship
+    }
+
+    /// Returns the name of the person whom an organisation's name means: `ИП Ким Олег`.
+    private static func soleTrader(in party: PartyIdentity) -> PartyIdentity.Name? {
+        party.entityNames.prefix(maxValues).compactMap(EntityName.soleTrader).first.map {
+            PartyIdentity.Name(surname: $0, name: "", patronymic: "")
+        }
     }
 
     /// Removes all words from the cache that persons share. Call it after a destruction.
@@ -58,14 +70,15 @@ package struct PlainPerson: Sendable {
     /// True if the facts are enough to fit a card.
     package var isSearchable: Bool {
         if number != nil || !papers.isEmpty || isEntity && !entityNames.isEmpty { return true }
-        return hasSingleName || wordCount > 1 || wordCount == 1 && (birth.isStated || initials != (0, 0))
+        return hasSingleName || wordCount > 1 || wordCount == 1 && (birth.isStated || !initials.isEmpty)
     }
 
     /// Returns how well a card fits this question. Different IINs are not considered: `WatchList` knows those of all
     /// cards.
     package func fit(_ card: PlainPerson) -> PersonFit {
         if number != nil && number == card.number { return .close }
-        if card.isEntity { return entityNames.contains(where: card.entityNames.contains) ? .loose : .none }
+        if card.isEntity, entityNames.contains(where: card.entityNames.contains) { return .loose }
+        if card.isEntity, card.names.isEmpty { return .none }
         let paper = paperAgreement(with: card)
         if paper == .same { return .close }
         let born = birth.agreement(with: card.birth)
@@ -73,7 +86,7 @@ package struct PlainPerson: Sendable {
             paper == .near && (hasTellingDigits(of: card) || born != .different || !hasOtherName(than: card))
         var best = isByDigits || born != .different && sharesSingleName(with: card) ? PersonFit.loose : .none
         // Without an agreeing birth, two words must agree. Most candidates end here, before any distance is measured.
-        if born <= .missing, initials == (0, 0), !hasTwoWords(relatedTo: card) { return best }
+        if born <= .missing, initials.isEmpty, card.initials.isEmpty, !hasTwoWords(relatedTo: card) { return best }
         let isOtherSex = sex != nil && card.sex != nil && sex != card.sex
         // Only beside the same date can other facts outweigh another surname.
         forEachAgreement(with: card, leastOfSurname: born >= .firstOfYear ? 0 : WordLikeness.weak) { agreement in
@@ -127,39 +140,29 @@ package struct PlainPerson: Sendable {
         for own in names {
             for theirs in card.names {
                 for isCrossed in [false, true] {
-                    let surname = own.likeness(of: .surname, to: theirs, in: isCrossed ? .name : .surname)
+                    func likeness(of place: PlainName.Place, to other: PlainName.Place) -> WordLikeness? {
+                        let words = own.likeness(of: place, to: theirs, in: other)
+                        guard initials[place] | card.initials[other] != 0, words?.isSimilar != true else {
+                            return words
+                        }
+                        let (one, two) = (initials[place], card.initials[other])
+                        let (ownFirst, theirFirst) = (one | own.initials(in: place), two | theirs.initials(in: other))
+                        if one & theirFirst != 0 || two & ownFirst != 0 {
+                            return WordLikeness(percent: WordLikeness.strong, isInitial: true)
+                        }
+                        // A card's initial of a first name or patronymic is too unreliable to hide a notice.
+                        let differs = ownFirst != 0 && theirFirst != 0 && (one != 0 && two == 0 || other == .surname)
+                        return words ?? (differs ? WordLikeness(isInitial: true) : nil)
+                    }
+                    let surname = likeness(of: .surname, to: isCrossed ? .name : .surname)
                     guard surname?.percent ?? .max >= leastOfSurname else { continue }
-                    let place = isCrossed ? PlainName.Place.surname : .name
-                    let name =
-                        own.likeness(of: .name, to: theirs, in: place)
-                        ?? theirs.likeness(ofInitial: initials.name, in: place)
-                    let patronymic =
-                        own.likeness(of: .patronymic, to: theirs, in: .patronymic)
-                        ?? theirs.likeness(ofInitial: initials.patronymic, in: .patronymic)
+                    let name = likeness(of: .name, to: isCrossed ? .surname : .name)
+                    let patronymic = likeness(of: .patronymic, to: .patronymic)
                     // An exchange that compares no word would hide a contradiction.
                     if isCrossed, surname == nil, name == nil { continue }
                     body(NameAgreement(surname: surname, name: name, patronymic: patronymic, isCrossed: isCrossed))
                 }
             }
         }
-    }
-}
-
-extension PartyIdentity.Name {
-    /// Removes the initials, and returns them as `PlainWord.initials`.
-    fileprivate mutating func removeInitialsForComparison() -> (name: UInt64, patronymic: UInt64) {
-        let texts = [surname, name, patronymic]
-        guard texts.contains(where: Self.mayHaveInitial), !texts.joined().unicodeScalars.contains(where: \.isSyllable)
-        else { return (0, 0) }
-        // A letter that begins a first name is a syllable: Ким Ю Ин.
-        if name.dropFirst().first == " ", Names.hasWord(name) { return (0, 0) }
-        let initials = removeInitials()
-        func sounds(_ initial: String?) -> UInt64 { initial.flatMap { PlainWord.word($0)?.initials } ?? 0 }
-        return (sounds(initials.name), sounds(initials.father))
-    }
-
-    /// False for a single word, which most fields are. Dividing a text into words takes longer than this test.
-    private static func mayHaveInitial(_ text: String) -> Bool {
-        !text.isEmpty && (!Names.hasWord(text) || text.unicodeScalars.contains { $0 == "." || Blanks.isBlank($0) })
     }
 }

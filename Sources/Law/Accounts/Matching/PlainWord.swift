@@ -65,7 +65,9 @@ final class PlainWord: Sendable {
         anchors = Self.anchors(sound: sound, stems.map(\.sounds))
         anchorBits = anchors.reduce(0) { $0 | 1 << UInt64(($1 &* 0x9E37_79B9) >> 26) }
         let letters = (readings.latin.prefix(1) + key.utf8.prefix(1)).map { 32 + ($0 & 0x1F) }
-        initials = (letters + readings.all.map { $0[0].rawValue }).reduce(0) { $0 | 1 << UInt64($1) }
+        // Ukrainian passports write Г as H.
+        let other = readings.latin.first == UInt8(ascii: "h") ? [NameSound.g.rawValue] : []
+        initials = (letters + other + readings.all.map { $0[0].rawValue }).reduce(0) { $0 | 1 << UInt64($1) }
         // Турсун has two equal vowels in Russian and two different ones in Kazakh. That is no mistake.
         let wide = key.utf8.prefix(SoundDistance.maxSounds).map { $0 == UInt8(ascii: "I") ? UInt8(ascii: "U") : $0 }
         letterBits = wide.reduce(0) { $0 | 1 << UInt32($1 & 0x1F) }

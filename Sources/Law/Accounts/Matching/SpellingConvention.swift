@@ -20,7 +20,7 @@ struct SpellingConvention: Sendable {
         SpellingConvention("szcz=S sz=S cz=T cs=T zs=Z rz=Z ch=h ck=Ck c=C j=i x=h"),
         // French and Portuguese
         SpellingConvention(
-            "ch=S eaux$=o eau=o ault$=o aud$=o au=o oix$=ua ois$=ua oi=ua ai=e eux$=e eu=e gu+=g g+=Z qu=k gn=n nh=n "
+            "ch=S eaux$=o eau=o ault$=o aud$=o au=o cois$=sua coise$=suaz oix$=ua ois$=ua oi=ua ai=e eux$=e eu=e gu+=g g+=Z qu=k gn=n nh=n "
                 + "lh=l ^h= er$=e et$=e es$= e$= s$= t$= d$="),
         // English
         SpellingConvention(
@@ -28,10 +28,14 @@ struct SpellingConvention: Sendable {
                 + "ey$=i ce$=s es$=s e$="),
         // Italian, Romanian and Spanish
         SpellingConvention("sch=sk sc+=S ch+=k cc+=T ci=T c+=T gi=Z gu+=g g+=Z gn=n qu=k j=h ^h= z=s"),
+        // Spanish
+        SpellingConvention("gu+=g g+=h j=h qu=k ^h= z=s"),
         // Turkish, Azerbaijani and Uzbek
         SpellingConvention("ch=T c=Z x=h"),
         // Vietnamese and Korean
         SpellingConvention("^tr=T ^gi=z ^d=z ^x=s nh=n ng$=n ch$=k eo=o eu=i ae=e oo=u ee=i ^woo=u w=u j=T"),
+        // Korean as passports spell it, with the sounds of its Russian transcription
+        SpellingConvention("^ch=Th oi$=ve oe$=ve young=ion eo=o eu=i ae=e oo=u ee=i ark$=ak ng=n"),
     ]
 
     /// Rules that apply where a convention has none. Any other letter is the sign of its sound.

@@ -20,7 +20,7 @@ struct WordLikeness: Sendable {
     var isExact = false
     /// True if one letter is wrong, which can change most of a short word.
     var hasOneMistake = false
-    /// True if the question has only an initial.
+    /// True if a side has only an initial.
     var isInitial = false
 
     var isSimilar: Bool { percent >= Self.near }

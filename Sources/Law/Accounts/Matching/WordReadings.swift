@@ -21,6 +21,8 @@ struct WordReadings {
         let spelled = Self.withAccentsSpelled(accented)
         if spelled != accented { add(Self.ascii(spelled), by: SpellingConvention.all) }
         add(latin, by: spelled == accented ? SpellingConvention.all : [.transliteration])
+        // Ç is Ч in Turkish, and С in French and Portuguese.
+        if accented.contains("ç") { add(Self.ascii(accented.replacing("ç", with: "s")), by: SpellingConvention.all) }
         guard Self.mayBePinyin(latin) else { return }
         let russian = Alphabets.transformed(String(decoding: latin, as: UTF8.self), by: .pinyinToRussian)
         add(Self.ascii(Self.romanised(cyrillic: russian)), by: [.transliteration])
