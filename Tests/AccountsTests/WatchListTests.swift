@@ -84,6 +84,13 @@ import Testing
         #expect(list.hits(for: PlainPerson(former)).map { [$0.isMeant, $0.isByRemovedValue] } == [[true, true]])
     }
 
+    @Test func aHitSaysThatOnlyAValueBeforeACorrectionMatches() {
+        let (present, former) = (Self.party("Петросян Ашот"), Self.party("Оганесян Арутюн"))
+        let list = Self.list(Self.person(1, (present, .notice(0)), (former, .former)))
+        #expect(list.hits(for: PlainPerson(former)).map { [$0.isMeant, $0.isByFormerValue] } == [[false, true]])
+        #expect(list.hits(for: PlainPerson(present)).map { [$0.isMeant, $0.isByFormerValue] } == [[true, false]])
+    }
+
     @Test func aBareNumberFitsNoticesWithoutOneByBirthDateAndSex() {
         var list = Self.list(
             Self.person(1, (Self.party("Ким Олег", sex: "M"), .notice(0))),

@@ -121,13 +121,13 @@ struct JobCostTests {
         #expect(costs[1] <= costs[0] + 1_000, "\(costs)")
     }
 
-    @Test func wantedPersonsAreComparedAgainAfterACardButNotAfterAnAuditedRead() throws {
+    @Test func wantedPersonsAreNotComparedAgainAfterAnAuditedReadOrAStrangersCard() throws {
         try send((0..<20).map { .search("W\($0)", Self.stranger($0), in: "75-\($0)") })
         let first = try steps(centre.pairs)
         try centre.fixture.own(.access(Self.read))
         #expect(try steps(centre.pairs) < first / 2)
         try send([.suspect("P1", Self.stranger(99))])
-        #expect(try steps(centre.pairs) > first / 2)
+        #expect(try steps(centre.pairs) <= first / 2)
     }
 
     @Test func aPersonWithManyWantedNoticesGetsTheSameRemarks() throws {

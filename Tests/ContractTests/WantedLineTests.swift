@@ -187,8 +187,34 @@ struct WantedLineTests {
         (clean.isCertain, wanted.isCertain, wanted.subject) = (false, false, "18")
         let answer = Self.answer([clean, wanted])
         #expect(answer.subjects.map(\.subject) == ["18", "17"] && answer.wanted?.state == .perhaps)
-        #expect(try Self.lines(answer).count { $0.hasPrefix("[WANTED: DETAIN] Ким Олег") } == 1)
+        #expect(try Self.lines(answer).count { $0.hasPrefix("[PERHAPS WANTED] Ким Олег") } == 1)
         #expect(try PersonFindAnswer(json: answer.json) == answer)
+    }
+
+    @Test func noRowIsMoreCertainThanTheVerdictAndTheHolderOfTheNumberComesFirst() throws {
+        var other = Self.person([Self.search()])
+        (other.subject, other.foundBy) = ("18", ComparedFacts(same: ["surname", "birth"]))
+        let listed = PersonFindAnswer(freshness: [], subjects: [other, Self.person([])])
+        let cases: [(state: WantedAnswer.State?, mark: String)] = [
+            (.wanted, "[WANTED: DETAIN]"), (.askFirst, "[WANTED, BUT ASK FIRST]"), (.perhaps, "[PERHAPS WANTED]"),
+            (nil, "[PERHAPS WANTED]"),
+        ]
+        for (state, mark) in cases {
+            var search = WantedAnswer.Search(Self.search(), of: other.subject, isMeant: true)
+            search.state = state ?? .wanted
+            let answer = listed.answering(WantedAnswer(searches: state == nil ? [] : [search]))
+            let marked = try Self.lines(answer).filter { $0.hasPrefix("[") }
+            #expect(marked.map { $0.hasPrefix(mark) } == [true], "\(marked)")
+            #expect(answer.subjects.map(\.subject) == ["17", "18"])
+            #expect(WantedAnswer(answer, about: other).state == .wanted)
+        }
+    }
+
+    @Test(arguments: Language.allCases) func aHitByAFormerValueSaysWhy(language: Language) throws {
+        let search = WantedAnswer.Search(Self.search(), of: "17", isMeant: false, isByFormerValue: true)
+        let answer = PersonFindAnswer(freshness: [], subjects: []).answering(WantedAnswer(searches: [search]))
+        let reason = Labels(en: "before a correction", kk: "түзетуге дейінгі", ru: "до исправления")[language]
+        #expect(try Self.lines(PersonFindAnswer(json: answer.json), language)[0].contains(reason))
     }
 
     @Test func anEntryOfASearchShowsBirthDateCaseAndOffence() throws {

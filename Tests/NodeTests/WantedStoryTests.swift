@@ -1,5 +1,7 @@
+import Accounts
 import CentreState
 import Contract
+import Dispatch
 import Law
 import Records
 import Storage
@@ -339,19 +341,64 @@ struct WantedStoryTests {
         try await post.nodes.close()
     }
 
+    @Test func theVictimStandsAboveTheSimilarPersonWhoIsOnlyPerhapsWanted() async throws {
+        let post = try await Checkpoint()
+        try await post.add("AD-1", Described(iin: Self.iin, name: "Мурат", father: "Серикович"))
+        try await post.add("WN-1", Described(name: "Марат", father: "Серикович"))
+        let answer = try await post.find(
+            .init(iin: Self.iin, surname: "Ахметов", name: "Мурат", birth: "1985-07-07", basis: "a", purpose: "check"))
+        #expect(answer.subjects.map(\.iin) == [Self.iin, nil] && answer.wanted?.state == .perhaps)
+        #expect(WantedAnswer(answer, marking: try #require(answer.subjects.last)).state == .perhaps)
+        try await post.nodes.close()
+    }
+
+    @Test func aNoticeThatIsCommittedBetweenVerdictAndListingReachesTheVerdict() async throws {
+        let post = try await Checkpoint()
+        try await post.add("AD-1", Self.citizen)
+        #expect(try await post.find(iin: Self.iin).wanted?.state == .noOpenSearch)
+        let persons = post.nodes.service.persons
+        let (verdicts, continuation) = AsyncStream<Void>.makeStream()
+        let committed = DispatchSemaphore(value: 0)
+        let check = Task(executorPreference: BlockableExecutor()) {
+            defer { continuation.finish() }
+            var isFirst = true
+            let checked = try await persons.wantedChecks.check([.iin(Self.iin)], for: Caller(officer: "a")) { _ in
+                continuation.finish()
+                if isFirst { _ = committed.wait(timeout: .now() + 60) }
+                isFirst = false
+                let notices = try? persons.store.watch.read { Set($0.persons.flatMap(\.notices).map(\.number)) }
+                return ([], notices ?? [])
+            }
+            return try checked.results[0].get().answer.state
+        }
+        for await _ in verdicts {}
+        try await post.add("WN-1", Self.citizen)
+        #expect(try await post.find(iin: Self.iin).wanted?.state == .wanted)
+        committed.signal()
+        #expect(try await check.value == .wanted)
+        try await post.nodes.close()
+    }
+
+    @Test func aNameBeforeACorrectionIsOnlyPerhapsWantedAndSaysWhy() async throws {
+        let post = try await Checkpoint()
+        try await post.add("WN-1", Described())
+        let number = try #require(try await post.find(birth: "1985-07-07").subjects.first?.records.first?.number)
+        try await post.correct(number, ["person.surname": .string("Петросян"), "person.name": .string("Ашот")])
+        let wanted = try #require(try await post.find(birth: "1985-07-07").wanted)
+        #expect(wanted.state == .perhaps && wanted.text?.contains("before a correction") == true, "\(wanted)")
+        try await post.nodes.close()
+    }
+
     @Test func aNoticeThatHasLostItsIdentifiersStillAsksFirst() async throws {
         let post = try await Checkpoint()
         try await post.add("WN-1", Self.citizen)
         let number = try #require(try await post.find(iin: Self.iin).subjects.first?.records.first?.number)
-        let fields = JSONValue.members([
-            "person.identity_kind": .string("UNK"), "person.no_iin_reason": .string("UNKNOWN"), "person.iin": .null,
-            "person.surname": .null, "person.name": .null, "person.patronymic": .null,
-        ])
-        let body = CorrectionRequest(reason: "ERR", fields: fields).bytes
-        let call = ServiceCall(.correctRecord, names: ["number": number], body: body, caller: Caller(officer: "a"))
-        guard case .document(.registered, _) = try await post.nodes.service.handlers.answer(call) else {
-            throw BadPeerTests.Centre.Wrong()
-        }
+        try await post.correct(
+            number,
+            [
+                "person.identity_kind": .string("UNK"), "person.no_iin_reason": .string("UNKNOWN"), "person.iin": .null,
+                "person.surname": .null, "person.name": .null, "person.patronymic": .null,
+            ])
         let wanted = try #require(try await post.find(iin: Self.iin).wanted)
         #expect(wanted.state == .askFirst && wanted.text?.contains("a correction has removed") == true, "\(wanted)")
         try await post.nodes.close()
@@ -417,6 +464,13 @@ struct WantedStoryTests {
     }
 }
 
+/// Runs a task on its own queue, so that the task can block without holding up the nodes.
+private final class BlockableExecutor: TaskExecutor {
+    private let queue = DispatchQueue(label: "blockable")
+
+    func enqueue(_ job: UnownedJob) { queue.async { job.runSynchronously(on: self.asUnownedTaskExecutor()) } }
+}
+
 /// A person as one card describes them.
 private struct Described {
     var iin: String?
@@ -471,6 +525,14 @@ private final class Checkpoint {
             throw BadPeerTests.Centre.Wrong()
         }
         return "\(sender)/card-\(count)"
+    }
+
+    func correct(_ number: String, _ fields: KeyValuePairs<String, JSONValue>) async throws {
+        let body = CorrectionRequest(reason: "ERR", fields: .object(fields.map { .init($0, $1) })).bytes
+        let call = ServiceCall(.correctRecord, names: ["number": number], body: body, caller: Caller(officer: "a"))
+        guard case .document(.registered, _) = try await nodes.service.handlers.answer(call) else {
+            throw BadPeerTests.Centre.Wrong()
+        }
     }
 
     private func untilAccounted() async throws {

@@ -60,6 +60,16 @@ struct WantedPageTests {
         #expect(html.contains("/en/accounts/3/2026/00000052"))
     }
 
+    @Test func aRowIsNotMoreCertainThanTheBanner() async throws {
+        var (holder, other) = (PersonPagesTests.found, PersonPagesTests.found)
+        (holder.accounts, other.accounts, other.subject) = ([], [Self.search], "204")
+        let verdict = WantedAnswer(searches: [.init(Self.search, of: other.subject, isMeant: false)])
+        let answer = PersonFindAnswer(freshness: [], subjects: [holder, other]).answering(verdict)
+        let html = try await NationSession(node: PreparedNode([.findPersons: answer.json]), language: .en, login: "row")
+            .send("persons", PersonPagesTests.asked(["iin": PersonPagesTests.iin])).html
+        #expect(html.contains("<b class=\"wanted perhaps\">PERHAPS WANTED</b>") && !html.contains("WANTED: DETAIN"))
+    }
+
     @Test func anIncompleteAnswerDoesNotSayThatNobodyWasFound() async throws {
         var answer = PersonFindAnswer(freshness: [], subjects: [])
         #expect(try await Self.page(answer, .en, "nobody").contains("Not wanted</h1>"))

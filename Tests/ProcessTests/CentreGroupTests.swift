@@ -98,7 +98,9 @@ extension ProcessTests {
             let group = try Group()
             #expect(try group.members() == ["centre-1": "voter", "centre-2": "voter", "centre-3": "voter"])
             let seat = try group.cluster.join("KZ-75")
-            let file = try group.cluster.generate("KZ-75", count: 1_500, seed: 5)
+            var checks = RandomWantedChecks(seed: 5)
+            let file = try group.cluster.generate("KZ-75", count: 1_500 - checks.cards.count, seed: 5)
+            try TestFile.write(checks.lines + TestFile.bytes(file), to: file)
             let receipts = file + ".receipts"
             let killed = try group.leader()
             let running = try Program.start(
@@ -115,7 +117,7 @@ extension ProcessTests {
             #expect(acknowledged.count == 1_500)
             #expect(Set(confirmed.map(\.provisional)) == Set(acknowledged))
             #expect(confirmed.count == acknowledged.count && Set(confirmed.map(\.number)).count == confirmed.count)
-            try Self.expectWantedChecks(ofNoticesIn: file, at: leader)
+            try checks.expectResultsOfAScan(at: leader)
             try killed.start()
             try group.settle()
             #expect(Set(try group.digests()).count == 1)
@@ -179,7 +181,9 @@ extension ProcessTests {
                 seed += 1
                 _ = try seat.register(try group.cluster.generate("KZ-75", count: 20, seed: seed))
             }
-            let notices = try group.cluster.generate("KZ-75", count: 12, seed: 15, kind: "WN-1")
+            var checks = RandomWantedChecks(seed: 15)
+            let notices = group.cluster.folder.path("notices.ndjson")
+            try TestFile.write(checks.lines, to: notices)
             _ = try seat.register(notices)
             // A node keeps the log of its last few cuts, in case it becomes the leader. This causes more cuts than
             // that.
@@ -194,7 +198,7 @@ extension ProcessTests {
                 _ = try group.leader().run(["centre", "member", "transfer", away.name])
                 return try group.leader() === away
             }
-            try Self.expectWantedChecks(ofNoticesIn: notices, at: away)
+            try checks.expectResultsOfAScan(at: away)
 
             let gone = try #require(group.nodes.first { (try? group.leader().name) != $0.name })
             let check = try group.leader().run(["cluster", "check", "--node", gone.name])
@@ -226,22 +230,6 @@ extension ProcessTests {
             try away.start()
             let safe = try waiting.finish()
             #expect(safe.status == 0, "\(safe)")
-        }
-
-        /// Checks the persons of some notices. The watch list must have the open searches that the registers have.
-        private static func expectWantedChecks(ofNoticesIn file: String, at leader: Seat) throws {
-            let cards = try TestFile.lines(file).map { try Reading($0) }
-            let numbers = cards.filter { $0["form_code"].text == "WN-1" }.compactMap { $0["person"]["iin"].text }
-            var found = 0
-            for iin in numbers where found < 3 {
-                let find = ["person", "find", "--iin", iin, "--basis", "case 75-1", "--purpose", "check", "--json"]
-                let entries = try leader.run(find).json["subjects"].list.flatMap { $0["accounts"].list }
-                let open = Set(entries.filter { $0["state"].text == "WANTED" }.compactMap { $0["number"].text })
-                let searches = try leader.run(find + ["--wanted"]).json["wanted"]["searches"].list
-                #expect(open.isSubset(of: searches.compactMap { $0["entry"]["number"].text }), "\(iin)")
-                found += open.count
-            }
-            #expect(found > 0)
         }
 
         static func cutOften(_ seat: Seat) throws {
