@@ -142,7 +142,8 @@ struct PlainName: Sendable {
             for theirs in other.terms where theirs.place == otherPlace {
                 var likeness = own.word.likeness(to: theirs.word)
                 // Мохаммад can be Мохаммад Реза, but Мохаммад Али is his brother.
-                let parts = (own.isPart && place == .name ? 1 : 0) + (theirs.isPart && otherPlace == .name ? 1 : 0)
+                let parts =
+                    (own.isPart && place != .surname ? 1 : 0) + (theirs.isPart && otherPlace != .surname ? 1 : 0)
                 if parts > 0 {
                     let most = parts == 1 ? WordLikeness.same - 1 : WordLikeness.weak
                     (likeness.percent, likeness.anchored) = (min(likeness.percent, most), min(likeness.anchored, most))
