@@ -76,6 +76,11 @@ import Testing
         #expect(found(Self.party(nil, iin: Self.other), in: parted) == [])
         #expect(found(driver, in: parted) == [])
         #expect(found(notice, in: parted) == ["1 meant"])
+        let brother = Self.party("Хасенов Ерлан", iin: Self.other)
+        let shared = Self.list(
+            Self.person(
+                1, (notice, .notice(0)), (driver, .parted(SubjectNumber(2))), (brother, .possible(SubjectNumber(3)))))
+        #expect(found(Self.party(nil, iin: Self.other), in: shared) == ["1 perhaps"])
     }
 
     @Test func aRemovedNameStillFinds() {

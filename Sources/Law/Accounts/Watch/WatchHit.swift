@@ -78,9 +78,15 @@ struct WatchQuestion {
                 }
             }
         }
+        if isParted, let number = question.number, !person.numbers.contains(number) {
+            // The ruling says nothing about a second holder of the number.
+            (present, former, removed) = (.none, .none, .none)
+            through = through.filter { other in
+                cards(of: person) { $0 == .possible(other) }.contains { $0.number == number }
+            }
+        }
         let own = max(present, former)
         guard max(own, removed) > .none || !through.isEmpty else { return nil }
-        if isParted, let number = question.number, !person.numbers.contains(number) { return nil }
         let isByRemovedValue = removed > own
         let compared = cards(of: person) { $0.isPresent || isByRemovedValue && $0 == .removed }
         let facts = question.comparison(with: compared)
