@@ -64,7 +64,10 @@ extension SubjectQuery {
         // An office finds the cards with a filler such as 123456789, but such a number clears no person.
         if let document = party.documentNumbers.first, party.papers.isEmpty { throw SoughtFacts.noDocument(document) }
         let question = PlainPerson(party, year: facts.year)
-        guard !question.isSearchable else { return }
+        // The matcher reads one letter both as a surname and as an initial, but it is only one fact.
+        let letters = party.name.map { ($0.surname + $0.name + $0.patronymic).count(where: \.isLetter) } ?? 0
+        let hasMore = party.iin != nil || party.birthDay != nil || facts.year != nil || !party.papers.isEmpty
+        guard !question.isSearchable || letters < 2 && !hasMore else { return }
         guard question.wordCount > 0 else {
             throw NodeError(
                 .invalid, "The request has no name. There was no search.",
