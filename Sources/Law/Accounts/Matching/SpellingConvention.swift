@@ -20,8 +20,8 @@ struct SpellingConvention: Sendable {
         SpellingConvention("szcz=S sz=S cz=T cs=T zs=Z rz=Z ch=h ck=Ck c=C j=i x=h"),
         // French and Portuguese
         SpellingConvention(
-            "ch=S eaux$=o eau=o ault$=o aud$=o au=o cois$=sua coise$=suaz oix$=ua ois$=ua oi=ua ai=e eux$=e eu=e gu+=g g+=Z qu=k gn=n nh=n "
-                + "lh=l ^h= er$=e et$=e es$= e$= s$= t$= d$="),
+            "ch=S eaux$=o eau=o ault$=o aud$=o au=o cois$=sua coise$=suaz oix$=ua ois$=ua oi=ua ai=e "
+                + "eux$=e eu=e gu+=g g+=Z qu=k gn=n nh=n lh=l ^h= er$=e et$=e es$= e$= s$= t$= d$="),
         // English
         SpellingConvention(
             "ee=i ea=i oo=u aw=o au=o ew=u ow=ou igh=ai ugh= ^kn=n ^wr=r wh=u w=u dg=Z ge$=Z g+=Z chr=kr ph=f ie$=i "
