@@ -1,6 +1,5 @@
 import Accounts
 import Contract
-import Foundation
 import Law
 import NodeBase
 
@@ -12,9 +11,9 @@ struct TypedFact {
     /// Throws if an encoding has lost or changed letters of a name.
     func requireUndamaged() throws(NodeError) {
         let words = text.unicodeScalars.split(separator: " ")
-        // A control character stands for a byte that a code page lacks.
-        let hasLost = text.unicodeScalars.contains { $0 == "?" || $0 == "\u{FFFD}" || (0x80...0x9F).contains($0.value) }
-        guard hasLost || words.contains(where: Self.isUTF8) else { return }
+        guard
+            text.unicodeScalars.contains(where: { $0 == "?" || $0 == "\u{FFFD}" }) || words.contains(where: Self.isUTF8)
+        else { return }
         throw NodeError(
             .invalid, "Letters of the name are lost or garbled. There was no search.",
             remedy: "Enter the name as in the document, or search by a number.", field: field)
@@ -85,14 +84,27 @@ struct TypedFact {
 
     /// True for a word in UTF-8 that a program has read in a Windows code page: `РЁРµРІ` or `Ð¨ÐµÐ²` for `Шев`.
     private static func isUTF8(_ word: Substring.UnicodeScalarView) -> Bool {
-        [String.Encoding.windowsCP1251, .windowsCP1252].contains { page in
-            let all = String(word).data(using: page).map { [UInt8]($0) } ?? []
+        codePages.contains { page in
+            let all: [UInt8] = word.compactMap { $0.isASCII ? UInt8($0.value) : page[$0] }
             // Names such as Рі and MÍŠA are valid UTF-8 by chance.
-            return all.count >= 4 && all.contains(where: leadBytes.contains)
+            return all.count >= 4 && all.count == word.count && all.contains(where: leadBytes.contains)
                 && TextDecoder.isText(all[...])
         }
     }
 
     /// First bytes of Latin and Cyrillic letters in UTF-8.
     private static let leadBytes: Set<UInt8> = [0xC3, 0xC4, 0xC5, 0xD0, 0xD1, 0xD2, 0xD3]
+
+    /// Bytes of the characters of Windows-1251 and Windows-1252 outside ASCII. Foundation's encoders for these
+    /// code pages can crash on a text that they convert only in part.
+    private static let codePages: [[Unicode.Scalar: UInt8]] = [
+        page(
+            "ЂЃ‚ѓ„…†‡€‰Љ‹ЊЌЋЏђ‘’“”•–—\u{98}™љ›њќћџ\u{A0}ЎўЈ¤Ґ¦§Ё©Є«¬\u{AD}®Ї°±Ііґµ¶·ё№є»јЅѕї", then: 0x410...0x44F),
+        page("€\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8D}Ž\u{8F}\u{90}‘’“”•–—˜™š›œ\u{9D}žŸ", then: 0xA0...0xFF),
+    ]
+
+    private static func page(_ first: String, then rest: ClosedRange<UInt32>) -> [Unicode.Scalar: UInt8] {
+        let scalars = Array(first.unicodeScalars) + rest.compactMap { Unicode.Scalar($0) }
+        return Dictionary(zip(scalars, UInt8(0x80)...0xFF)) { first, _ in first }
+    }
 }
