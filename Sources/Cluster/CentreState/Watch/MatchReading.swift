@@ -25,7 +25,7 @@ extension SearchRows: MatchSource {
             do {
                 return try store.subjects.parties(of: anchor, subjects: [subject], connection, showsBlocked: true)
             } catch let error as StorageError where error.isDamage {
-                // One damaged card must not stop the queue and every check. Its hashes are still compared.
+                // A damaged card must not stop the queue and every check. Its hashes are still compared.
                 return []
             }
         }

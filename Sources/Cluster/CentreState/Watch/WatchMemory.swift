@@ -6,7 +6,7 @@ import Synchronization
 
 /// The part of `CentreWatch` that lives as long as the store.
 final class WatchMemory: Sendable {
-    /// What checks read.
+    /// State that checks read.
     struct Served {
         var list = WatchList()
         /// True if the list has all open searches.
@@ -33,13 +33,13 @@ final class WatchMemory: Sendable {
         }
     }
 
-    /// What only the holder of `gate` uses.
+    /// State that only the holder of `gate` uses.
     struct Upkeep {
         var dependents = WatchDependents()
         /// `WatchEntry.stated` of the persons who have it.
         var stated: [WatchedPerson.Key: [WatchedCards.Party: [PartyIdentity]]] = [:]
-        /// Where the load continues in each unfinished register. Nil until a load begins, and transactions leave the
-        /// list alone until then.
+        /// Next scope to load in each unfinished register. Nil until a load begins, and transactions leave the list
+        /// alone until then.
         var starts: [AccountScope]?
         /// Scopes that the load must read.
         var pending: [AccountScope] = []

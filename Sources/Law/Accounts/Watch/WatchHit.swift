@@ -18,7 +18,7 @@ package struct WatchHit: Sendable {
 
 /// Decides whom a question finds among watched persons.
 struct WatchQuestion {
-    /// Somebody whom the question identifies.
+    /// A person whom the question identifies.
     private struct Identified {
         var key: WatchedPerson.Key
         var facts: PersonComparison

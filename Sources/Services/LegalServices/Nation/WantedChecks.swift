@@ -173,7 +173,7 @@ struct WantedChecks {
     private func hits(
         for question: PlainPerson, _ party: PartyIdentity
     ) throws(NodeError) -> (hits: [WatchHit], hasNumberless: Bool) {
-        // One word of a name finds a notice only beside a birth date.
+        // A single word of a name finds a notice only beside a birth date.
         let isNumberAlone = question.wordCount < (party.birthDay == nil ? 2 : 1)
         var isDoubtAsked = false
         func read(isNumberDoubted: Bool) throws(NodeError) -> (hits: [WatchHit], hasNumberless: Bool) {
