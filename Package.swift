@@ -179,7 +179,7 @@ let package = Package(
         tests("Replication", cluster + ["TestSupport", logging]),
         tests("Admin", cluster + ["Admin", "TestSupport", logging]),
         tests("LegalServices", cluster + ["Admin", "LegalServices", "Generator", "TestSupport"]),
-        tests("Node", services + ["Generator", "TestSupport", lifecycle, logging]),
+        tests("Node", services + ["Generator", "Pages", "Portal", "TestSupport", lifecycle, logging]),
         tests(
             "Contract",
             services + [

@@ -142,7 +142,9 @@ class Load:
             self.get(node, "/metrics", 3)
         # Each node has one backup in six rounds. A change of leader makes all territories reconnect.
         node = self.cluster.nodes[number % 6]
-        self.run(node, "backup", "create", "--to", node.directory + ".backup", "--key", str(self.key), "--keep", "2")
+        self.run(
+            node, "backup", "create", "--to", node.directory + ".backup", "--key", str(self.key), "--keep", "2",
+            "--keys-to", node.directory + ".keys")
         self.reconnect_partners()
         if number % 6 == 0:
             for name in ("centre-2", "centre-1"):

@@ -120,7 +120,7 @@ struct AccountTypeTableTests {
         #expect(states("3", search) == ["WANTED"])
         let prints = Card("FP-1", "F1", [("reason", .text("CUSTODY")), ("taken_at", .day(day("2012-05-01")))])
         #expect(states("2", prints) == ["CUSTODY"])
-        // The law added these types later, with no earlier matters.
+        // The law added this type later, with no earlier matters.
         let abroad = Card("FC-1", "B1", [("stage", .text("PROS")), ("doc_date", .day(day("2022-11-17")))])
         #expect(states("6-2", abroad) == [])
         func accused(_ on: String) -> Card {
@@ -131,7 +131,8 @@ struct AccountTypeTableTests {
                     ("doc_date", .day(day(on))),
                 ])
         }
-        #expect(states("16-1", accused("2015-12-31")) == [] && states("16-1", accused("2016-01-01")) == ["ACCU"])
+        // The public list covers offences since 1991 (Convicted Rules, para. 101).
+        #expect(states("16-1", accused("2015-12-31")) == ["ACCU"] && states("16-1", accused("2016-01-01")) == ["ACCU"])
         #expect(states("1", accused("2015-12-31")) == ["ACCU"])
     }
 

@@ -47,7 +47,7 @@ extension LifeStory {
         },
         LifeStory(
             "a fine is not paid in time; the agent collects it",
-            ["6": ["PENALTY"], "14": ["PAID 2026-05-12", "PAID 2026-05-12"]]
+            ["6": ["PENALTY until 2027-05-12"], "14": ["PAID 2026-05-12", "PAID 2026-05-12"]]
         ) {
             [
                 fine(), payment("B1", "UNPAID"), Card("ED-1", "N1", ofFine + [on("opened", "2026-04-20")]),
@@ -56,7 +56,7 @@ extension LifeStory {
         },
         LifeStory(
             "the agent returns a fine, and the debtor pays",
-            ["6": ["PENALTY"], "14": ["PAID 2026-07-01", "PAID 2026-07-01"]]
+            ["6": ["PENALTY until 2027-07-01"], "14": ["PAID 2026-07-01", "PAID 2026-07-01"]]
         ) {
             [
                 fine(), payment("B1", "UNPAID"), Card("ED-1", "N1", ofFine + [on("opened", "2026-04-20")]),
@@ -66,7 +66,7 @@ extension LifeStory {
         LifeStory("a debtor dies", ["14": ["ENDED 2026-03-12"]]) {
             [enforcement("2025-09-10"), enforcementEnds("ENDED", "2026-03-12")]
         },
-        LifeStory("a fine is paid late", ["6": ["PENALTY"], "14": ["PAID 2026-05-04"]]) {
+        LifeStory("a fine is paid late", ["6": ["PENALTY until 2027-05-04"], "14": ["PAID 2026-05-04"]]) {
             [fine(), payment("B1", "UNPAID"), payment("B2", "PAID", on("paid", "2026-05-04"))]
         },
         LifeStory(

@@ -12,15 +12,12 @@ struct DecisionCodeTests {
     /// Codes after which a matter goes on as it is.
     private static let withoutEffect: [String: Set<String>] = [
         // The person stays a suspect until a court has decided, and wanted until somebody finds him.
-        "CR-3 decision": ["COURT", "SUSP-UNK", "SUSP-WANT"],
+        "CR-3 decision": ["COURT", "SUSP-UNK", "SUSP-WANT", "SUSP", "ACCEPT", "EXTEND"],
         "CR-2 status": ["VICT"],
         // These notices report where or how a person is held, which no entry states.
-        "CT-2 event": [
-            "SENTENCED", "ARRIVED", "DEPARTED", "RETAINED", "HOSPITAL", "REGIME", "PROBATION", "EXTENDED",
-            "PROBATION-OFF", "UNHELD", "LENT",
-        ],
+        "CT-2 event": ["DEPARTED", "RETAINED", "HOSPITAL", "REGIME", "PROBATION-OFF", "UNHELD", "LENT"],
         // Injured people are counted on the card of the accident.
-        "RA-2 injury": ["HEAVY", "MEDIUM", "LIGHT"],
+        "RA-2 injury": ["HEAVY", "MEDIUM", "LIGHT", "UNGRADED"],
     ]
 
     /// Fields that describe a matter and do not decide on it.
@@ -36,6 +33,10 @@ struct DecisionCodeTests {
         "MS-1 priority", "RA-1 accident_type", "RA-1 cause", "RA-1 light", "RA-1 surface", "RA-2 victim_role",
         "RF-1 figure", "RF-1 part", "UC-1 sex", "UC-2 method", "UP-1 sex", "UP-1 state", "UP-2 method",
         "WN-1 measure", "WN-1 priority", "WN-1 scope", "WN-2 wanted_ground",
+        "RA-1 road_kind", "RA-1 culprit", "RA-1 exclusion", "RA-2 treatment",
+        // Form 1-M reads these. The official code refines `decision`, and rule V218 keeps both in agreement.
+        "CR-1 counting", "CR-1 jurisdiction", "CR-1 procedure", "CR-1 public_place", "CR-1 registered_by",
+        "CR-1 split_for", "CR-1 stage", "CR-1 subkind", "CR-3 decision_code", "CR-3 procedure", "CT-1 acquittal_ground",
         // No account has civil cases.
         "CV-2 category", "CV-2 instance", "CV-2 outcome", "CV-2 review",
     ]

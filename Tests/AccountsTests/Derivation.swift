@@ -61,7 +61,8 @@ struct Derivation {
                     guard let first = fitting.first(where: { !$0.card.isCancelled }) ?? fitting.first else {
                         return .fails
                     }
-                    return first.card.isCancelled ? .held(until: Stamp(milliseconds: 1)) : .holds
+                    return first.card.isCancelled
+                        ? .held(until: Stamp(milliseconds: 1)) : named.holding(first.values, in: context)
                 },
                 followUps: { followUp in
                     records.enumerated().filter { $1.card.mayCause(followUp, of: card) }.map {

@@ -344,5 +344,11 @@ struct EndingTests {
             "RA-2", "V1",
             [("accident_ref", .text("S/R1")), ("injury", .text("DEAD-30")), ("died_at", .day(day("2026-03-09")))])
         expect([accident, victim], ["13": ["DEATH"]], "died later")
+        for late in [("event_date", Value.day(day("2026-02-06"))), ("death_link", .flag(false))] {
+            let fields: [(String, Value)] = [
+                ("accident_ref", .text("S/R1")), ("injury", .text("DEAD-30")), ("died_at", .day(day("2026-03-09"))),
+            ]
+            expect([accident, Card("RA-2", "V1", fields + [late])], ["13": ["INJURY"]], "no road death")
+        }
     }
 }

@@ -54,7 +54,10 @@ extension LifeStory {
         },
         LifeStory(
             "loses the driving licence, drives, and causes an accident",
-            ["1": ["CONV"], "6": ["PENALTY"], "8": ["DEPRIVED until 2027-02-22", "DEPRIVED until 2028-07-06"]]
+            [
+                "1": ["CONV"], "6": ["PENALTY until 2028-02-22"],
+                "8": ["DEPRIVED until 2027-02-22", "DEPRIVED until 2028-07-06"],
+            ]
         ) {
             [
                 Card(

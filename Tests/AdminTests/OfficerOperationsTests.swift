@@ -179,6 +179,16 @@ struct OfficerOperationsTests {
         #expect(try changed(request("reset", "a"), [other], certificateKey: [2]).certificateKey == [2])
     }
 
+    @Test func aTokenWithoutASenderIsForAnAnalystOfTheCentre() throws {
+        let wanted = request("token", "a", to: "2027-03-31")
+        var analyst = Self.officer("a", .analyst)
+        #expect(try changed(wanted, [analyst]).tokens.map(\.sender) == [""])
+        analyst.territory = "KZ-75"
+        #expect(try refusal(wanted, [analyst]).field == "login")
+        #expect(try refusal(wanted, [Self.officer("a", .supervisor)]).field == "login")
+        #expect(try refusal(wanted, [Self.officer("a", .registrar)]).field == "sender")
+    }
+
     @Test func aTokenNeedsARegistrarARegisteredSenderAndAnEndThatIsNear() throws {
         let registrar = [Self.officer("a", .registrar)]
         let good = request("token", "a", to: "2027-03-31", sender: "MVD-75")

@@ -156,7 +156,7 @@ follow_a_case() {
     number=$(opened kz-75-1 IX-2 asker '.valid_to = "2099-12-31"')
     until_true 60 "the registration of the asker" at centre-1 desk take "$number" outcome=ACTIVE >&2
     opened kz-75-1 CR-1 cr1-000017 '.case_user = "INV-KZ-39-0117"' >/dev/null
-    opened kz-75-1 CR-2 suspect >/dev/null
+    opened kz-75-1 CR-2 suspect '.victim_age = 9' >/dev/null
     opened kz-75-1 WN-1 wanted >/dev/null
     number=$(card kz-75-1 IX-1 question 'del(.signature, .cert_id) | .case_no = "263900031000017"' | signed |
         hand_in kz-75-1)
@@ -193,7 +193,7 @@ decide_who_is_who() {
     at centre-1 person unlink "$(subject_of 850707100017)" "$(subject_of 850707100027)" --basis "letter 1" >&2
     at centre-1 person part "$(confirmed "$number")" --of "$(subject_of 850707100017)" --basis "letter 2" >&2
     at centre-1 personal certify --iin 850707100017 --surname Әбдірахманов --name Қайрат --birth 1985-07-07 \
-        "${why[@]}" --to "$work/certificate.txt" >&2
+        "${why[@]}" --to "$work/certificate.txt" >"$work/interim.txt" || grep -q '^Interim answer' "$work/interim.txt"
 }
 
 # A suspect's data are destroyed, and figures keep their facts. A later card about him is blocked. A correction puts

@@ -117,13 +117,15 @@ separate_the_partners() {
 
 approve_an_export() {
     local number export=(record export --out "$work/export.ndjson" --basis "Order 61" --purpose archive)
+    [[ $("$esep" record export --help) != *--without-restricted* ]] || export+=(--without-restricted)
     say "an approved export, a load that awaits approval, and an audited query"
     officer first.supervisor supervisor --iin - <<<"$(iin_of 17)"
     officer second.supervisor supervisor --iin - <<<"$(iin_of 18)"
     by first.supervisor "${export[@]}" >&2 || [ $? = 3 ]
     number=$(by second.supervisor approve list --json | jq 'map(.number) | max')
     by second.supervisor approve "$number" >&2
-    by first.supervisor "${export[@]}" >&2
+    # The exit status is 2 if the export lacks restricted values.
+    by first.supervisor "${export[@]}" >&2 || [ $? = 2 ]
     by first.supervisor query CR-1 --period 2009 --list "${why[@]}" >&2
     at centre-1 cluster config --load-approval required "${act[@]}" >&2
     by first.supervisor sender register OLD-10 --before 2020-01-01 "${act[@]}" >&2 || [ $? = 3 ]

@@ -204,6 +204,48 @@ import Wire
         _ = successor
     }
 
+    @Test(arguments: [TerritoryAct.Verb.closing, .retired])
+    func cardsThatArriveAfterTheHandoverReachTheSuccessor(verb: TerritoryAct.Verb) throws {
+        let fixture = try CentreFixture()
+        let closed = try fixture.seat("KZ-47")
+        _ = try fixture.seat("KZ-61")
+        closed.register("CR-1", "1/26", [])
+        try fixture.send(closed)
+        closed.register("CR-1", "2/26", [])
+        _ = try body(fixture, verb, "KZ-47", successor: "KZ-61")
+        _ = try body(fixture, .handed, "KZ-47", successor: "KZ-61")
+        if verb == .retired {
+            #expect(try fixture.store.seat(of: closed.author)?.isCutOff == true)
+            _ = try body(fixture, .resumed, "KZ-47")
+        }
+        #expect(try fixture.store.closingTerritories() == ["KZ-47"])
+        try fixture.send(closed)
+        _ = try body(fixture, .handed, "KZ-47", successor: "KZ-61")
+        #expect(try entries(fixture, "KZ-61").count == 2)
+        // The successor is closed, too, and its own successor has no node yet.
+        _ = try body(fixture, .added, "KZ-62")
+        _ = try body(fixture, .retired, "KZ-61", successor: "KZ-62")
+        _ = try body(fixture, .handed, "KZ-61", successor: "KZ-62")
+        closed.register("CR-1", "3/26", [("victims_count", .integer(2))])
+        let late = closed.last
+        try fixture.send(closed)
+        _ = try body(fixture, .handed, "KZ-47", successor: "KZ-61")
+        #expect(try entries(fixture, "KZ-62")[late] == 1, "the card comes with its key")
+        try correct(fixture, closed, "3/26", "3/26-c")
+        #expect(try entries(fixture, "KZ-62").count == 4)
+        _ = try body(fixture, .drained, "KZ-47")
+        #expect(try fixture.store.closingTerritories().isEmpty)
+    }
+
+    @Test(arguments: [[TerritoryAct.Verb.reseated, .retired], [.closing, .abandoned], [.retired, .abandoned]])
+    func aStolenOrAbandonedNodeStaysShutOut(verbs: [TerritoryAct.Verb]) throws {
+        let fixture = try CentreFixture()
+        let closed = try fixture.seat("KZ-47")
+        for verb in verbs + [.resumed] { _ = try body(fixture, verb, "KZ-47") }
+        let seat = try #require(try fixture.store.seat(of: closed.author))
+        #expect(!seat.isInUse && !seat.isResumable)
+    }
+
     /// The same document arrived through two territories. Both hold the record, whichever of them it counts for.
     @Test(arguments: [false, true])
     func aRecordThatAClosedBodyAndAnotherOpenedGoesToItsSuccessorAsWell(closedCameFirst: Bool) throws {

@@ -7,8 +7,8 @@ import Testing
 @Suite struct AccessGateTests {
     private static let reasons = AccessGate.Reasons(basis: "case 1", purpose: "check")
     private static let unsigned: [AccessGate.Asker] = [.systemAccount, .systemAccountOfTerritory, .stranger]
-    /// Operations that the public site and the feed of databases need, beside those of an operator.
-    private static let figures: [Contract.Operation] = [.listReports, .listDueReports, .runReport, .feedFacts]
+    /// Operations that the public site needs, beside those of an operator.
+    private static let figures: [Contract.Operation] = [.listReports, .listDueReports, .runReport]
 
     private static func officer(_ role: OfficerRole) -> AccessGate.Asker { .officer(FakeOfficers.officer(role)) }
 
@@ -78,7 +78,7 @@ import Testing
         }
     }
 
-    /// The services that write the public site and feed databases run under the system account of a centre's node.
+    /// The service that writes the public site runs under the system account of a centre's node.
     @Test func whenOfficersAreRequiredOnlyTheCentresSystemAccountReadsTheFiguresOfTheNation() {
         let gate = AccessGate(areOfficersRequired: true)
         for operation in [Contract.Operation.listPublished, .listEditions, .showEdition] + Self.figures {
@@ -154,6 +154,33 @@ import Testing
                 || AccessTable.grant(of: operation, for: nil) != nil
             #expect(
                 code(judge(gate, operation, .officer(program))) == (isAllowed ? nil : "forbidden"), "\(operation.id)")
+        }
+    }
+
+    @Test func anAnalystsTokenReadsOnlyFeedsAndFigures() {
+        let gate = AccessGate(areOfficersRequired: true, isInSetup: false)
+        var job = FakeOfficers.officer(.analyst)
+        job.sender = ""
+        for operation in [Contract.Operation.feedFacts, .runQuery, .listPublished] + Self.figures {
+            #expect(code(judge(gate, operation, .officer(job))) == nil, "\(operation.id)")
+        }
+        for operation in [Contract.Operation.submitDocuments, .openBox, .answerProceeding, .takeStep, .showLetter] {
+            #expect(code(judge(gate, operation, .officer(job))) == "forbidden", "\(operation.id)")
+        }
+        #expect(code(judge(gate, .feedFacts, .systemAccount)) == "not-signed-in")
+    }
+
+    @Test func theSystemAccountOfAnOfficeWithoutARegistrarOnlySubmits() {
+        let gate = AccessGate(areOfficersRequired: true, territory: "KZ-75", letsSystemAccountRegister: true)
+        #expect((try? judge(gate, .submitDocuments, .systemAccount).get()) == Grant(.territory))
+        #expect(code(judge(gate, .submitDocuments, .stranger)) == "not-signed-in")
+        #expect(code(judge(gate, .showRecord, .systemAccount)) == "not-signed-in")
+    }
+
+    @Test func afterSetupOptionalOfficersLeaveSettingsAndAccountsGuarded() {
+        let gate = AccessGate(areOfficersRequired: false, isInSetup: false)
+        for operation in [Contract.Operation.changeConfig, .changeOfficer, .changeOfficers] {
+            #expect((try? judge(gate, operation, .systemAccount).get())?.needs == [.secondOfficer], "\(operation.id)")
         }
     }
 

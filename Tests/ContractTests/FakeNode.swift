@@ -127,6 +127,10 @@ final class FakeNode: LocalAnswers {
         return .registered(number: "KZ-75/2026/CR-1/000777-P")
     }
 
+    func restore(number: String, reason: String, caller: Caller) async throws(NodeError) -> SubmissionOutcome {
+        throw NodeError(.refused, "The record is not cancelled.")
+    }
+
     func cancel(number: String, reason: String, caller: Caller) async throws(NodeError) -> SubmissionOutcome {
         throw NodeError(.refused, "The record is cancelled already.")
     }

@@ -9,12 +9,15 @@ import Synchronization
 /// `proof`.
 final class FakeOfficers: OfficerService {
     let areRequired: Bool
+    let isInSetup: Bool
+    let letsSystemAccountRegister = false
     let exist: Bool
     let haveCertificates: Bool
     private let ended = Mutex<Set<String>>([])
     private let shown = Mutex(0)
 
-    init(areRequired: Bool = false, exist: Bool = true, haveCertificates: Bool = true) {
+    init(areRequired: Bool = false, exist: Bool = true, haveCertificates: Bool = true, isInSetup: Bool? = nil) {
+        self.isInSetup = isInSetup ?? !areRequired
         self.areRequired = areRequired
         self.exist = exist
         self.haveCertificates = haveCertificates

@@ -185,6 +185,23 @@ import esep
                     #expect(!answer.lines.joined().contains("KZ-75/2026"), "\(type) \(target)")
                 }
             }
+            let stray = ["dry_run=true", "kind=WN-1&kind=WN-1", "numbers=some", "language=de", "control=x", "basis=1"]
+            for query in stray {
+                for type in ["application/json", "application/x-ndjson"] {
+                    let answer = try await post(addresses.socket, "/v1/documents?" + query, type: type, document)
+                    #expect(answer.status == 400, "\(type) \(query)")
+                }
+            }
+            for operation in Contract.Operation.all where !operation.isRead {
+                let names = Dictionary(uniqueKeysWithValues: operation.row.namesInPath.map { ($0, "1") })
+                let hasBody = operation.row.request != nil
+                for (query, body) in [("?dry_run=true", "{}")] + (hasBody ? [] : [("", #"{"dry_run":true}"#)]) {
+                    let answer = try await post(
+                        addresses.socket, operation.path(names) + query, type: "application/json",
+                        .bytes(Array(body.utf8)))
+                    #expect(answer.status == 400 && answer.lines.joined().contains("dry_run"), "\(operation.id)")
+                }
+            }
             let checked = try await post(
                 addresses.socket, "/v1/documents?check=only", type: "application/json", document)
             #expect(checked.status == 200 && checked.lines == [#"{"sound":true}"#])

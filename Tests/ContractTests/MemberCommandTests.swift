@@ -83,12 +83,14 @@ import esep
 
     @Test func aLenientSettingIsNamedAndChangesNoExitStatus() {
         var check = ClusterCheckAnswer(leader: "centre-1", quorum: 2, tolerated: 1, live: 3, verdicts: [])
-        check.lenientSettings = Setting.lenient { $0 == .takesUnregisteredSenders || $0 == .answersLooksWithoutBasis }
+        check.lenientSettings = Setting.lenient(isInSetup: true) {
+            $0 == .takesUnregisteredSenders || $0 == .answersLooksWithoutBasis
+        }
         for option in ["--unregistered-senders refuse", "--looks-without-basis refuse", "--officers required"] {
             #expect(check.lenientSettings.count { $0.contains(option) } == 1)
         }
         #expect(PluginResult(check).state == .ok)
-        let strict = Setting.lenient { $0 == .requiresOfficers || $0 == .requiresLoadApproval }
+        let strict = Setting.lenient(isInSetup: false) { $0 != .answersLooksWithoutBasis }
         #expect(!strict.contains { $0.contains(/--(officers|looks-without-basis|unregistered-senders)/) })
     }
 

@@ -89,7 +89,9 @@ import Testing
             default: continue
             }
             let answer = try #require(type as? any ContractValue.Type, "\(operation.id)")
-            let example = try Example(schemas: schemas, isWhole: isWhole).value(#require(schemas[type.schema.name]))
+            try #require(schemas[type.schema.name] != nil)
+            let example = Example(schemas: schemas, isWhole: isWhole).value(
+                .members(["$ref": .string(type.schema.name)]))
             #expect(try answer.init(json: example).json == example, "\(type.schema.name)")
             count += 1
         }
@@ -118,6 +120,15 @@ private struct Example {
             if type == WantedAnswer.schema.name {
                 inner.words["state"] = .string("ask_first")
                 inner.words["gaps"] = .array([.string("cut"), .string("unreadable")])
+            }
+            if type == StandingAnswer.schema.name {
+                inner.words["kind"] = .string("penalty")
+                inner.words["status"] = .string("ended")
+            }
+            if type == StandingCaseAnswer.schema.name {
+                inner.words["outcome"] = .string("serving")
+                inner.words["outcomes"] = .array([.string("serving"), .string("ended")])
+                inner.words["lapse"] = .string("card")
             }
             return inner.value(schemas[type] ?? .null)
         }

@@ -26,6 +26,7 @@ struct ReferencePageTests {
         | centre | A territory (regional node) forwards the request to the central Raft group, or fails if offline. |
         | socket | Available only on the node's socket, or to officers (users) who have signed in at that node. |
         | centre's socket | The same, on a centre node. The leader responds. |
+        | centre, for officers | Like `centre`, but only for signed-in officers, and no changes by operators. |
 
         A caller authenticates with a session token (`POST /v1/sign-in`), an agency's API token, or a client
         certificate. Unauthenticated callers can use the operations granted to `anybody` under [Rights](#rights). Until
@@ -37,8 +38,10 @@ struct ReferencePageTests {
         The value `rebuilding` marks a response of a territory's node that has not yet received all its records.
         The header `Esep-Unreadable` names the damaged records that a list omits. After 20 names it ends with `...`.
 
-        The header `Warning: 299 - "Ignored: …"` names query parameters that had no effect: unknown names, unknown
-        values of a switch, and repeated parameters. The response can then contain more than the caller intended.
+        A write with an unknown or repeated query parameter, an invalid value of one, or an unknown member in its
+        request gets status 400 and changes nothing. Except for documents, any write takes `basis` and `purpose`.
+        A read is answered, and the header `Warning: 299 - "Ignored: …"` names the query parameters that had no effect.
+        Its response can then contain more than the caller intended.
 
         The header `Esep-Blocks: N` marks a list of register entries while N orders
         [restrict personal data](../using/data-protection.md#restrictions). For the persons concerned, the list contains
@@ -84,7 +87,9 @@ struct ReferencePageTests {
         |---|---|---|
         """
 
-    private static func place(_ row: OperationRow) -> String {
+    private static func place(_ operation: Contract.Operation) -> String {
+        let row = operation.row
+        if row.isNational, operation.isForwardedForSomeRole { return "centre, for officers" }
         let place =
             switch row.scope {
             case .here: "any node"
@@ -110,7 +115,7 @@ struct ReferencePageTests {
         let row = operation.row
         let query = row.query.map { $0.isRequired ? "`\($0.name)` (required)" : "`\($0.name)`" }
         let cells = [
-            "`\(row.method.rawValue) \(row.path)`", row.summary, place(row), query.joined(separator: ", "),
+            "`\(row.method.rawValue) \(row.path)`", row.summary, place(operation), query.joined(separator: ", "),
             text(row.request), text(row.answer), "`\(operation.id)`",
         ]
         return "| " + cells.joined(separator: " | ") + " |"

@@ -1,7 +1,8 @@
-import ClientCommands
 import Contract
 import Terminal
 import Testing
+
+@testable import ClientCommands
 
 /// Tests of the figures of a form as a table and as CSV.
 struct ReportFiguresTests {
@@ -31,6 +32,25 @@ struct ReportFiguresTests {
                 "1-M,2026-11,2024-01-01,1.8,Some,OFFENCE,KZ,row,CC-188,",
             ])
         #expect(try ReportRunAnswer(json: report.json) == report && report.json.line.contains("[0,null]"))
+    }
+
+    @Test func aComparisonNamesTheUnofficialPeriodAndUnequalLengths() {
+        var compared = report("2025-02,2026-2M", [("2025-02", .integer(1)), ("2026-2M", .integer(12))])
+        compared.periodNote = "Not official."
+        let text = ReportRun.table(compared, cuts: false)
+        #expect(text.contains("2025-02: Not official.") && text.contains("1 in 2025-02, 2 in 2026-2M"))
+        #expect(!ReportRun.table(report("2025-2M,2026-2M", []), cuts: false).contains("length"))
+    }
+
+    @Test func aChangedBreakdownHasNoNumbers() {
+        var changed = report("2026-2M", [])
+        changed.checks = [
+            .init(
+                code: "V906", severity: "W", message: "", indicator: "1M.01", territory: "KZ", cut: "severity",
+                expected: 555, found: 555)
+        ]
+        let text = ReportRun.table(changed, cuts: false)
+        #expect(text.contains("the breakdown differs") && !text.contains("555"))
     }
 
     @Test func aComparisonShowsTheChangeFromTheEarlierPeriod() {

@@ -74,8 +74,41 @@ import Testing
 
     @Test func theSummaryCountsHiddenRowsAndSheets() {
         var remarks = TableRemarks()
-        #expect(JSONValue.object([]).with(remarks, skippedSheets: 0).line == "{}")
+        #expect(JSONValue.object([]).with(remarks, skippedSheets: []).line == "{}")
         remarks.note(.rows(.hidden), at: FilePosition(line: 2))
-        #expect(JSONValue.object([]).with(remarks, skippedSheets: 2).line == #"{"skipped_rows":1,"skipped_sheets":2}"#)
+        let summary = JSONValue.object([]).with(remarks, skippedSheets: ["A", "B"]).line
+        #expect(summary == #"{"skipped_rows":1,"skipped_sheets":2,"omissions":["hidden-rows","sheets"]}"#)
+    }
+
+    @Test(arguments: [
+        (";Remarks\na;1;o;x;k;", ""), (";Remarks\na;1;o;x;k;r", "unknown-columns"),
+        (";my_note\na;1;o;x;k;", ""), (";my_note\na;1;o;x;k;\nb;1;o;x;k;r", "unknown-columns"),
+        ("\na;1;o;x;k\nTotal;1;;;", "notes"),
+    ])
+    func onlySkippedContentNeedsConsent(rest: String, expected: String) throws {
+        let tables = DocumentReader.Tables(catalogue: try Self.catalogue.get(), kind: "CR-1", areCertain: false)
+        let file = try LoadedFile(Array((Self.header + rest + "\n").utf8), tables, language: .en)
+        #expect(file.remarks.omissions().map(\.rawValue).joined() == expected)
+    }
+
+    @Test func aStreamEndsBeforeAnOmission() throws {
+        var tables = DocumentReader.Tables(catalogue: try Self.catalogue.get(), kind: "CR-1", areCertain: true)
+        tables.isStream = true
+        let folder = try TemporaryFolder()
+        try TestFile.write((Self.header + ";Remarks\na;1;o;x;k;r\n").utf8, to: folder.path("cards.csv"))
+        let file = try DocumentFile(path: folder.path("cards.csv"))
+        defer { file.close() }
+        let source = DocumentSource(
+            input: try file.documents(tables, language: .en), sent: SentLines(), bounds: .socket, accepted: [.notes])
+        _ = try source.beginRequest()
+        #expect(source.sent.lineCount == 0 && source.sent.remarks.omissions() == [.unknownColumns])
+    }
+
+    @Test func aHiddenSheetOfPersonsIsChecked() throws {
+        var built = BuiltWorkbook()
+        built.workbook = #"<sheets><sheet name="A" r:id="r1"/><sheet name="B" state="hidden" r:id="r2"/></sheets>"#
+        let numbers = ["850707100017", "900101300017"]
+        built.sheets = numbers.map { "<sheetData>\(row(["IIN"]) + row([$0]))</sheetData>" }
+        #expect(try PersonList.rows(in: built.bytes).map(\.label) == numbers)
     }
 }

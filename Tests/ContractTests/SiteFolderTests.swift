@@ -20,6 +20,19 @@ struct SiteFolderTests {
         #expect(others.allSatisfy(isThere))
     }
 
+    @Test func noOldCopyOfTheListStaysAfterAFailedWrite() throws {
+        let folder = try TemporaryFolder()
+        let site = SiteFolder(URL(fileURLWithPath: folder.path("open"), isDirectory: true))
+        // A directory in the place of the first file makes its write fail.
+        let old = ["en/persons.html/x", "en/persons.csv.gz", "kk/persons.json", "ru/persons.html"]
+        _ = try site.write((old + ["ru/index.html"]).map { ($0, [1]) })
+        #expect(throws: (any Error).self) {
+            try site.replace("persons", by: [("en/persons.html", [2]), ("ru/persons.html", [2])])
+        }
+        func bytes(_ path: String) -> [UInt8]? { try? TestFile.bytes(folder.path("open/" + path)) }
+        #expect(old.map(bytes) == [nil, nil, nil, [2]] && bytes("ru/index.html") == [1])
+    }
+
     @Test func thePageOfAnOffenceWithoutCasesLeavesTheDirectory() throws {
         let folder = try TemporaryFolder()
         let site = SiteFolder(URL(fileURLWithPath: folder.path("open"), isDirectory: true))

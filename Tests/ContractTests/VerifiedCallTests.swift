@@ -98,6 +98,8 @@ import Testing
         private let first = Mutex(false)
 
         var areRequired: Bool { false }
+        var isInSetup: Bool { true }
+        var letsSystemAccountRegister: Bool { false }
         var exist: Bool { first.withLock { $0 } }
         var haveCertificates: Bool { false }
         func add() { first.withLock { $0 = true } }

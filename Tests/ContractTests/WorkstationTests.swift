@@ -94,8 +94,11 @@ import esep
 
     @Test func aWriteIsRepeatedOnlyIfItCertainlyHadNoEffect() async {
         let lost = ConnectionFailure(Failure("Lost."), isUnsent: false)
-        for check in [Contract.Operation.findPersons, .checkWanted, .checkWantedList] {
-            #expect(await isRepeated(check, after: lost))
+        let reads: [Contract.Operation] = [
+            .findPersons, .checkWanted, .checkWantedList, .certifyPerson, .disclosePerson, .searchRecords,
+        ]
+        for read in reads {
+            #expect(await isRepeated(read, after: lost), "\(read.id)")
         }
         #expect(await !isRepeated(.issueToken, after: lost))
         #expect(await isRepeated(.decideApproval, after: ConnectionFailure(Failure("Dead."), isUnsent: true)))
@@ -136,6 +139,8 @@ import esep
         var check = ClusterCheckAnswer(leader: "c2", quorum: 2, tolerated: 0, live: 2, verdicts: [])
         check.failures = ["c1 is not connected."]
         #expect(PluginResult(check).line.hasPrefix("CENTRE WARNING - c1 is not connected. c2 leads"))
+        check.failures = []
+        #expect(PluginResult(check).line.contains("The failure of one voter would stop the centre."))
     }
 
     @Test func theStatusOfADestructionKeepsItsReleasedMembers() throws {

@@ -31,6 +31,45 @@ struct RealCountryTests {
         #expect(try Self.counts(of: "code", in: lines) == Self.real(territory).mapValues { ($0 * percent + 99) / 100 })
     }
 
+    /// Returns the registrations, and the last decision of each case.
+    private static func cases(_ settings: GeneratorSettings) throws -> (offences: [String], last: [String: String]) {
+        var (offences, last) = ([String](), [String: String]())
+        try CheckedGenerationTests.check(settings) { line, outcome, text in
+            guard case .accepted(let card) = outcome else { return _ = Issue.record("\(outcome): \(text)") }
+            #expect(!card.warnings.contains { $0.code == "V219" }, "\(text)")
+            if line.kind == "CR-1" { offences.append(text) }
+            if line.kind == "CR-3" { last[caseNumber(text)] = GeneratorTests.texts("decision", in: text).first }
+        }
+        return (offences, last)
+    }
+
+    private static func caseNumber(_ line: String) -> String { GeneratorTests.texts("case_no", in: line).first ?? "" }
+
+    @Test func theRealYearOfAllKindsHasItsArticlesAfterRemovals() throws {
+        var settings = GeneratorTests.settings("KZ-62")
+        settings.size = .realYear(percent: 100)
+        let (offences, last) = try Self.cases(settings)
+        let counted = offences.filter { line in
+            last[Self.caseNumber(line)] != "TERM-R"
+                && !["PERSON", "DUPLICATE", "ATTEMPT"].contains { line.contains(":\"\($0)\"") }
+        }
+        #expect(try Self.counts(of: "code", in: counted) == Self.real("KZ-62"))
+        // The territory has 813 of 157,129 cards, so 293 of the 56,589 removals. Each of four histories is rounded.
+        #expect(abs(last.values.count { $0 == "TERM-R" } - 293) <= 4)
+    }
+
+    @Test func historiesRemoveAQuarterOfTheOffencesAndKeepTheOtherCards() throws {
+        let plain = GeneratorTests.settings(count: 3_000)
+        var settings = plain
+        settings.hasHistories = true
+        let (offences, last) = try Self.cases(settings)
+        #expect((21...32).contains(last.values.count { $0 == "TERM-R" } * 100 / offences.count))
+        func fines(_ settings: GeneratorSettings) throws -> [String] {
+            Array(try GeneratorTests.lines(settings).filter { $0.contains("\"AD-1\"") }.prefix(500))
+        }
+        #expect(try fines(settings) == fines(plain))
+    }
+
     @Test func aShortRunHasTheArticlesOfItsTerritoryAndTheSeveritiesOfTheCountry() throws {
         let lines = try GeneratorTests.lines(GeneratorTests.settings("KZ-39", kind: "CR-1", count: 2_000))
         let (made, real) = (Self.counts(of: "code", in: lines), try Self.real("KZ-39"))

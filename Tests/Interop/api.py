@@ -17,6 +17,8 @@ esep, schemathesis, folder, minutes = sys.argv[1:]
 ENDING_SESSION = ["/v1/password", "/v1/sign-out"]
 LAST = [*ENDING_SESSION, "/v1/centre/drain", "/v1/stop"]
 EXCLUDED = ["resetOwnPassword", "signOut", "drainCentre", "stopNode"]
+# After setup, only officers with different IINs can ask for an approval.
+IINS = ["800101300016", "800101300026", "800101300036", "800101300046", "800101300056", "800101300066", "800101300076"]
 
 CONFIGURATION = """
 color = false
@@ -94,8 +96,9 @@ def main():
         end = str(TODAY + datetime.timedelta(days=30))
         issued = cluster.run("officer", "token", "registrar-1", "--sender", "POLICE-75", "--to", end, *act, "--json")
         # Until officers are required, the system account adds them without a second officer.
-        officers = {role: cluster.add_officer(centre, role + "-1", role) for role in NATIONAL}
-        require_officers(centre, officers["operator"], cluster.add_officer(centre, "operator-2", "operator"))
+        officers = {role: cluster.add_officer(centre, role + "-1", role, iin=iin) for role, iin in zip(NATIONAL, IINS)}
+        second = cluster.add_officer(centre, "operator-2", "operator", iin=IINS[len(NATIONAL)])
+        require_officers(centre, officers["operator"], second)
         session = territory.sign_in(registrar)
         wait_until(
             "the territory requires officers",

@@ -51,7 +51,8 @@ def feed_all(title, source):
 
 def content(engine):
     tables = engine.query("SHOW TABLES FROM esep LIKE 'fact%'").split()
-    return {table: engine.query(f"SELECT * FROM esep.{table} ORDER BY page, line") for table in tables}
+    rows = {table: engine.query(f"SELECT * FROM esep.{table} ORDER BY page, line") for table in tables}
+    return rows | {"states": engine.query("SELECT * FROM esep.offence_state ORDER BY page, line, first_day")}
 
 
 def cards(engine, table):
@@ -69,26 +70,28 @@ def is_on_disk(engine, card):
 
 
 def expect_form(source):
-    """Compares the offences by territory, severity and article with form 1-M. Returns their number."""
-    form = json.loads(
-        cluster.run("report", "run", "1-M", "--period", str(TODAY.year), "--indicator", "1M.01", "--json", *source))
-    for cut, column in [("severity", "severity"), ("articles.code", "arrayJoin(articles_code)")]:
+    """Compares the offences by territory, severity, article and removal with form 1-M. Returns all registrations."""
+    form = json.loads(cluster.run("report", "run", "1-M", "--period", str(TODAY.year), "--json", *source))
+    totals = {one["indicator"]: one["value"] for one in form["figures"] if one["territory"] == "KZ"}
+    states = f"offence_state WHERE '{TODAY.year}-12-31' BETWEEN first_day AND last_day AND state"
+    for indicator, cut, columns, rows in [
+        ("1M.01.GROSS", "severity", "territory, severity", "fact_cr_1 WHERE 1"),
+        ("1M.01", "articles.code", "first_office, article", f"{states} != 'REMOVED'"),
+        ("1M.01.REMOVED", "removal", "first_office, removal", f"{states} = 'REMOVED'"),
+    ]:
         expected = sorted(
             f"{part['territory']}\t{part['code']}\t{part['value']}" for part in form["parts"]
-            if part["cut"] == cut and part["territory"] != "KZ" and part["value"])
+            if (part["indicator"], part["cut"]) == (indicator, cut) and part["territory"] != "KZ" and part["value"])
         for engine in readers:
             counted = engine.query(
-                f"SELECT territory, {column} AS code, count() FROM {engine.facts}.fact_cr_1 "
-                f"WHERE toYear(toDate(counted_on)) = {TODAY.year} GROUP BY territory, code")
+                f"SELECT {columns}, count() FROM {engine.facts}.{rows} "
+                f"AND toYear(toDate(counted_on)) = {TODAY.year} GROUP BY {columns}")
             assert expected and sorted(counted.splitlines()) == expected, (counted, expected)
-    sent = json.loads(
-        cluster.run("report", "run", "1-M", "--period", str(TODAY.year), "--indicator", "1M.03", "--json", *source))
     for engine in readers:
-        cases = f"GLOBAL IN (SELECT assumeNotNull(case_no) FROM {engine.facts}.fact_cr_3 WHERE decision = 'COURT')"
-        counted = engine.query(
-            f"SELECT count() FROM {engine.facts}.fact_cr_1 WHERE ifNull(coalesce(joined_case_no, case_no), 0) {cases}")
-        assert int(counted) == sent["figures"][0]["value"] > 0, (counted, sent["figures"])
-    return form["figures"][0]["value"]
+        sent = f"SELECT card FROM {engine.facts}.{states} = 'COURT'"
+        counted = engine.query(f"SELECT count() FROM {engine.facts}.fact_cr_1 WHERE card GLOBAL IN ({sent})")
+        assert int(counted) == totals["1M.03"] > 0, (counted, totals)
+    return totals["1M.01.GROSS"]
 
 
 def register(territory, kind, seed, **fields):

@@ -81,6 +81,9 @@ try:
     status, errors = feed("a whole feed", centre)
     expect("nothing is there twice", status == 0 and cards() == whole, status, errors, whole)
 
+    present = ask("SELECT count(*) FROM esep.offence_state WHERE last_day = '9999-12-31'")
+    expect("each offence has one present state", present == ask("SELECT count(*) FROM esep.fact_cr_1"), present)
+
     ask("UPDATE esep.state SET position = position + 1000000000")
     status, errors = feed("a feed of a node that is behind", centre)
     expect("the node is refused", status == 3 and "behind the database" in errors, status, errors)

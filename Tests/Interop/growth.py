@@ -239,6 +239,7 @@ def changes(b: Bench) -> None:
     number = b.measure(b.territory, "submitDocuments", "number", b.copy("CR-1"))["number"]
     b.measure(b.territory, "correctRecord", "number", {"reason": "ERR", "fields": {"victims_count": 2}}, number=number)
     b.measure(b.territory, "cancelRecord", "number", {"reason": "DUP"}, number=number)
+    b.measure(b.territory, "restoreRecord", "number", {"reason": "ERR"}, number=number)
     b.measure(b.territory, "submitDocuments until confirmed", lambda done: poll(
         lambda: b.send(b.territory, "showRecord", number=done["number"])["number"]), b.copy("AD-1", person=b.person()))
     b.measure(b.centre, "transferRecords", bool, {"numbers": [b.register(b.copy("CR-1"))], "to": "KZ-10"} | ACT)
@@ -256,6 +257,7 @@ def discrepancies(b: Bench) -> None:
     for node in b.both:
         b.measure(node, "listDiscrepancies", "discrepancies", limit=1)
         b.measure(node, "listLimitations", always, limit=1)
+        b.measure(node, "listApplicants", always, limit=1)
         b.measure(node, "showDiscrepancy", "values", number=number, field="victims_count")
     choice = {"field": "victims_count", "candidate": 1, "reason": "ERR"}
     b.measure(b.territory, "resolveDiscrepancy", "number", choice, number=number)
@@ -280,6 +282,17 @@ def held_cards(b: Bench) -> None:
     b.measure(b.centre, "reopenHeld", "recorded", decision)
 
 
+def standings(b: Bench) -> None:
+    day, example = f"{TODAY.year - 2}-06-02", b.send(b.centre, "showExample", kind="CT-1")
+    verdict = example | {"doc_id": b.unique("growth"), "case_no": b.unique("growth"), "person": b.person()}
+    verdict |= {"event_date": day, "doc_date": day, "court": example["court"] | {"act_date": day, "in_force": day}}
+    entry = "1/" + b.register(verdict | {"sentence_months": 6, "conditional": False})
+    b.measure(b.centre, "listStandings", always, limit=5)
+    b.measure(b.centre, "listStandings one entry", entry=entry)
+    decision = {"entry": entry, "outcome": "in_custody", "reason": "reply of the prison", "basis": "case 75-1"}
+    b.measure(b.centre, "decideStanding", "decision", decision)
+
+
 def registers(b: Bench) -> None:
     entry = b.measure(b.centre, "listAccounts", limit=5)[0]
     b.measure(b.centre, "listAccounts with total", type=entry["type"], details="true", limit=5)
@@ -290,6 +303,7 @@ def registers(b: Bench) -> None:
     b.measure(b.centre, "countAccounts")
     b.measure(b.centre, "showAccount", "history", type=entry["type"], number=entry["number"])
     b.measure(b.centre, "listPublished (empty)", always, limit=1)
+    b.measure(b.centre, "listWithheld (empty)", always, limit=1)
     b.measure(b.centre, "requestExport", "recorded", PURPOSE)
     after = b.measure(b.centre, "exportRecords", "lines", limit=5)["next"]
     b.measure(b.centre, "exportRecords next page", "lines", limit=5, after=after)
@@ -467,7 +481,8 @@ def long_jobs(b: Bench) -> None:
     b.measure(b.centre, "showAccountsCheck", lambda check: check["state"] == "agree" and check["compared"])
     path = f"{b.cluster.folder}/{b.unique('backup')}"
     Path(path + ".pub").write_text(b.cluster.run("backup", "key", "--to", path + ".key"))
-    b.measure(b.centre, "startBackup", finishes("showBackup"), {"to": path, "key_file": path + ".pub"})
+    order = {"to": path, "key_file": path + ".pub", "keys_to": path + ".keys"}
+    b.measure(b.centre, "startBackup", finishes("showBackup"), order)
     b.measure(b.centre, "showBackup", "bytes")
 
 
@@ -531,7 +546,7 @@ def restarts(b: Bench) -> None:
 
 SCENARIOS = [
     catalogue, searches, findings, registers, inspections, audit_log, reports, changes, discrepancies, identities,
-    held_cards,
+    held_cards, standings,
     candidates, proceedings, officers, administration, bundles, personal_data,
 ]
 

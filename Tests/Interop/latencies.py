@@ -107,7 +107,7 @@ def backups(b: Latencies) -> None:
             start = time.monotonic()
             b.cluster.run(
                 "backup", "create", "--to", f"{folder}/backup", "--key", f"{folder}/public",
-                "--data", b.centre.directory)
+                "--keys-to", f"{folder}/keys", "--data", b.centre.directory)
             size = sum(file.stat().st_size for file in Path(folder).rglob("*"))
             print(f"{name}: {time.monotonic() - start:.0f} s, {size / 1e6:.0f} MB in all", flush=True)
     finally:

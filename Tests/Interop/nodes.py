@@ -73,12 +73,13 @@ class Cluster:
         token = self.run("cluster", "token", "--territory", code, "--data", centre.directory).split()[0]
         return Node(self, name, "join", "--token", token)
 
-    def add_officer(self, centre, login, role, territory=None, name=None):
+    def add_officer(self, centre, login, role, territory=None, name=None, iin=None):
         place = ["--territory", territory] if territory else []
+        person = ["--iin", iin] if iin else []
         act = ["--act", ACT["act"], "--basis", ACT["basis"]]
         who = ["--name", name or login, "--post", role, "--body", "test", "--role", role]
         return json.loads(
-            self.run("officer", "add", login, *who, *place, *act, "--data", centre.directory, "--json"))
+            self.run("officer", "add", login, *who, *place, *person, *act, "--data", centre.directory, "--json"))
 
     def generate(self, territory, count, seed, kind="all", days=40):
         """Returns generated documents as lines of JSON."""

@@ -103,7 +103,8 @@ struct ArticleTests {
             (["100"], "MEDIUM", []), (["100/1"], "MEDIUM", []), (["000"], "", []), (["99"], "ESPGRAVE", ["V215"]),
             (["188"], "", ["V215"]), (["188/77"], "", ["V216"]), (["100/2"], "MEDIUM", ["V216"]),
             (["999/1"], "", ["V213"]), (["188/2", "999"], "", ["V213"]), (["99/1", "999"], "ESPGRAVE", ["V213"]),
-            (["197/1"], "", ["V214"]), (["293/4"], "", ["V214"]),
+            (["197/1"], "", ["V214"]), (["293/4"], "", ["V214"]), (["24/3", "188/2"], "MEDIUM", []),
+            (["24"], "", ["V213"]),
         ] as [([String], String, [String])])
     mutating func aSeverityIsStoredOnlyIfItIsCertain(citations: [String], severity: String, findings: [String]) throws {
         let checked = try accepted(card("CR-1").setting("articles", articles(citations)))

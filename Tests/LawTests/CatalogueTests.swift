@@ -57,6 +57,6 @@ import Testing
         let forms = catalogue.newest.forms.filter { $0.dueDay != nil }
         #expect(forms.count == 26 && forms.allSatisfy { !$0.indicators.isEmpty && $0.lacks == nil && $0.defect == nil })
         let codes = catalogue.newest.forms.flatMap(\.indicators).map(\.code)
-        #expect(codes.count == 365 && Set(codes).count == 365)
+        #expect(codes.count == 371 && Set(codes).count == 371)
     }
 }

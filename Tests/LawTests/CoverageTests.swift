@@ -30,12 +30,18 @@ import Testing
         "R372": .init(
             fires: "CorrectionOrderTests.aChangeBackAtAnotherHolderConflictsUntilSomebodyHasSeenBoth",
             quiet: "CorrectionOrderTests.anOlderChangeConflictsWithAnOfficersButAnOlderRepetitionDoesNot"),
+        "R373": .init(
+            fires: "RestoreRecordTests.anOfficersCancellationOfASignedCardWaitsForASupervisor",
+            quiet: "RestoreRecordTests.aCancelledCardIsRestoredOnce"),
         "V004": .init(
             fires: "TerritoryTests.aRepeatWithinOneTurnIsSeen",
             quiet: "TerritoryTests.aRepeatedDocumentGetsTheSameNumber"),
         "V030": .init(
             fires: "OfflineTwinTests.aTwinIsHeldOnlyIfItArrivesAfterTheRegistration",
             quiet: "OfflineTwinTests.aTwinIsHeldOnlyIfItArrivesAfterTheRegistration"),
+        "V031": .init(
+            fires: "UnknownSenderTests.cardsAreHeldAfterSetupUntilTheirSenderIsRegistered",
+            quiet: "UnknownSenderTests.cardsAreHeldAfterSetupUntilTheirSenderIsRegistered"),
         "V011": .init(
             fires: "TerritoryTests.aCorrectionOfAnUnknownRecordIsRefused",
             quiet: "TerritoryTests.aCorrectionFindsItsRecordThroughAnEarlierCorrectionOfTheSameTurn"),

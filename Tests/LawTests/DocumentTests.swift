@@ -256,6 +256,13 @@ import Testing
         }
     }
 
+    @Test func aCodeOfAnotherDecisionNamesItsOwn() throws {
+        var desk = try Desk()
+        let card = try desk.example("CR-3").setting("decision", .text("ACCEPT")).setting("decision_code", .text("2107"))
+        guard case .refused(let problems) = desk.check(card) else { return _ = Issue.record("it is accepted") }
+        #expect(problems.contains { $0.code == "V218" && $0.remedy.en.contains("2107 needs decision RESUME") })
+    }
+
     @Test func anUnknownKindOfDocumentIsShownWithTheKnownOnes() throws {
         var desk = try Desk()
         guard case .refused(let problems) = desk.check(try desk.example("CR-1").setting("kind", .text("NEW."))) else {

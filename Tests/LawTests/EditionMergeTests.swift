@@ -170,6 +170,13 @@ import Testing
         #expect(edition.kind("WN-1")?.term == (try source.load().kind("WN-1")?.term))
     }
 
+    @Test mutating func theRulesForOffencesLeaveOutAFieldThatTheNationDefinedInAnotherWay() throws {
+        try addField(950, "stage", "flag", to: "CR-1")
+        try renew()
+        let rules = try #require(try source.renewed().source.load().offences)
+        #expect(rules.registrations.unfinished.column == nil && rules.registrations.duplicate.column != nil)
+    }
+
     @Test mutating func aRegisterWithOwnCausesGetsTheNewExits() throws {
         let cause = #""effect":"end","state":"ENDED","if":["in","outcome","WARN"],"scope":"record","who":"party:1""#
         let type = #"{"code":"14""#

@@ -148,7 +148,9 @@ import Testing
     @Test mutating func aFigureInAUnitThatNoListHasIsRefused() throws {
         try change("forms.json", "\"unit\":\"OFFENCE\"", to: "\"unit\":\"PIECE\"")
         #expect(defects.map(\.reason) == ["V901: 1M.01 counts in PIECE"])
-        #expect(defects.first?.file == "forms.json" && defects.first?.place == "line 30")
+        let lines = String(decoding: source.files["forms.json"] ?? [], as: UTF8.self).split(separator: "\n")
+        let line = try #require(lines.firstIndex { $0.contains("PIECE") }) + 1
+        #expect(defects.first?.file == "forms.json" && defects.first?.place == "line \(line)")
         try change("forms.json", "\"unit\":\"PIECE\"", to: "\"unit\":\"DAYS\"")
         #expect(defects == [])
     }
@@ -165,7 +167,7 @@ import Testing
 
     @Test mutating func anOfficerEnactsTheApprovedLayoutOfAForm() throws {
         let present = try #require(try source.load().form("1-M")).layout
-        #expect(present.act == nil && present.rows.count == 3 && present.columns.first?.codes.count == 5)
+        #expect(present.act == nil && present.rows.count == 8 && present.columns.first?.codes.count == 5)
         try change(
             "forms.json", #""layout":{"columns":[["severity"]]}"#,
             to: #""layout":{"act":["A","Ә","А"],"rows":[["B","Б","Б"],"1M.02"],"columns":[["severity","GRAVE"]]}"#)

@@ -149,11 +149,13 @@ struct HoldTests {
         }
     }
 
-    @Test mutating func aLateDeathAFarPlaceAndAFarDayOfForceAreHeld() throws {
+    @Test mutating func aDoubtfulExclusionAFarPlaceAndAFarDayOfForceAreHeld() throws {
         let death: [Change] = [
             ("injury", .text("DEAD-30")), ("died_at", .text("2026-08-01")), ("doc_date", .text("2026-08-02")),
         ]
-        #expect(try held("RA-2", death[0], death[1], death[2]) == ["V605 injury"])
+        #expect(try held("RA-2", death[0], death[1], death[2]) == [], "the form itself counts the person as injured")
+        #expect(
+            try held("RA-1", ("exclusion", .text("OFF-ROAD")), ("road_kind", .text("DISTRICT"))) == ["V608 exclusion"])
         #expect(try held("CR-1", ("lat", .text("43.25")), ("lon", .text("76.9"))) == ["V606 lat lon settlement"])
         #expect(try held("CT-1", ("court.in_force", .text("2062-03-03"))) == ["R325 court.in_force"])
     }

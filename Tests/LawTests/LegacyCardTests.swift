@@ -57,7 +57,7 @@ struct LegacyCardTests {
 
     @Test func onlyAnOldCardMayHaveFormerPlacesPenaltiesAndLongNumbers() throws {
         let changes = [
-            "sentence_kind": "смертная казнь", "person.birth_place.country": "SU", "doc_id": "128507071000173",
+            "sentence_kind": "смертная казнь", "person.birth_place.country": "SU", "doc_id": "129001013000173",
             "person.birth_place.region": "Тургайская область",
         ]
         #expect(try problems("CT-1", changes) == ["D023 person.birth_place.region"])

@@ -2,7 +2,7 @@ import Law
 import Testing
 
 /// Checks the findings about cards that end a matter of somebody else, of nobody, too early or in two ways (R310 to
-/// R313, R319, R321).
+/// R313, R319, R321, R326, R327).
 struct MisplacedCardTests {
     private var desk: Desk
     private var nation: SmallNation
@@ -54,6 +54,30 @@ struct MisplacedCardTests {
         #expect(suite.found(cleared, codes: ["R311"]) == [], "the act has ended the entry of a joined case")
         let suspended = try suite.desk.record("CR-3", [])
         #expect(suite.found(suspended, codes: ["R311"]) == [])
+    }
+
+    @Test func aJoinWithoutItsMainCaseIsFound() throws {
+        var suite = self
+        let join = try suite.desk.record("CR-3", [("decision", .text("JOIN"))])
+        let duplicate = try suite.desk.record("CR-3", [("decision", .text("JOIN")), ("decision_code", .text("2031"))])
+        let alone = try suite.desk.record("CR-1", [])
+        let joined = try suite.desk.record("CR-1", [("joined_case_no", .text("263900031000018"))])
+        #expect(suite.found(join, beside: alone, codes: ["R326"]) == ["R326"])
+        #expect(suite.found(join, beside: joined, codes: ["R326"]) == [])
+        #expect(suite.found(duplicate, beside: alone, codes: ["R326"]) == [])
+    }
+
+    @Test func aMainCaseThatIsUnregisteredOrTheCaseItselfIsFound() throws {
+        var suite = self
+        let (own, other) = (JSONValue.text("263900031000017"), JSONValue.text("263900031000018"))
+        let joined = try suite.desk.record("CR-1", [("joined_case_no", other)])
+        let circular = try suite.desk.record("CR-1", [("doc_id", .text("b")), ("joined_case_no", own)])
+        let main = try suite.desk.record("CR-1", [("doc_id", .text("c")), ("case_no", other)])
+        #expect(suite.found(joined, codes: ["R327"]) == ["R327"])
+        #expect(suite.found(joined, beside: main, codes: ["R327"]) == [])
+        #expect(suite.found(circular, codes: ["R327"]) == ["R327"])
+        #expect(suite.found(circular, beside: joined, codes: ["R327"]) == ["R327"])
+        #expect(suite.found(main, codes: ["R327"]) == [])
     }
 
     /// If a termination names a person, R311 reports it.

@@ -154,6 +154,9 @@ let nationalCases: [NationalCase] =
         NationalCase(code: "V603", kind: "RA-2", path: "accident_ref", quiet: [Beside("RA-1")]),
         NationalCase(code: "V604", kind: "RA-1", path: "dead", quiet: [Beside("RA-2")]),
         NationalCase(
+            code: "V610", kind: "RA-2", path: "event_date", own: [("event_date", text("2026-02-19"))],
+            quietOwn: [("event_date", text("2026-02-18"))], fires: [Beside("RA-1")], quiet: [Beside("RA-1")]),
+        NationalCase(
             code: "V705", kind: "IN-1", path: "plan_ref", fires: [Beside("PL-1", ("subjects", otherSubject))],
             quiet: [Beside("PL-1")]),
         NationalCase(code: "V705", kind: "IN-1", path: "plan_ref", quiet: [Beside("PL-1")]),

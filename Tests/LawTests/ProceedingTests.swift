@@ -380,7 +380,7 @@ struct ProceedingTests {
         let card = try Self.card(kind, "A/1", ["case_no": .text("17")])
         let letter = LetterText(
             proceeding: try proceeding("EXCHANGE"), edition: try edition, step: (kind, card.values),
-            opening: (kind, card.values), number: "7-P", answer: "15 wanted")
+            opening: (kind, card.values), number: "7-P", answer: ["15 wanted"])
         let paper = try #require(letter.paper(in: .en, on: card.accepted, from: "", signedBy: ""))
         let answer = try #require(paper.firstRange(of: "\n15 wanted\n"))
         let signature = try #require(paper.firstRange(of: "Official and signature"))

@@ -173,7 +173,7 @@ struct RightsProceedingTests {
         #expect(state.nextSteps(in: edition).map(\.state.code) == ["WITHDRAWN"])
     }
 
-    @Test func thePublicListReadsTheAccountOfTheLawAndNoSealedField() throws {
+    @Test func thePublicListReadsTheAccountOfTheLawAndItsLimits() throws {
         let (proceeding, _, _) = try proceeding("PUBLICATION")
         let publication = try #require(proceeding.publication)
         let type = try #require(edition.accountType(publication.account, on: friday))
@@ -181,14 +181,21 @@ struct RightsProceedingTests {
         let states = type.states.filter { publication.accountStates.contains($0.code) }
         #expect(states.count == publication.accountStates.count && states.allSatisfy { !$0.isEnd })
         let kind = try #require(edition.kind(publication.kind))
-        #expect(publication.shown.allSatisfy { kind.field($0.field)?.placement == .clear })
+        let limits = try #require(publication.limits)
+        #expect([limits.victim.years, limits.offender.years, limits.lastAge] == [14, 18, 95])
+        let paths = [limits.victim.path, limits.offender.path, limits.inForce, limits.mark.path]
+        #expect(paths.allSatisfy { kind.field(path: $0) != nil })
+        #expect(
+            (limits.deaths + limits.custody).allSatisfy { edition.kind($0.kind ?? "")?.field(path: $0.path) != nil })
+        let proposal = try #require(edition.kind(proceeding.opening))
+        #expect((limits.residence + [limits.building, limits.insanity]).allSatisfy { proposal.field(path: $0) != nil })
     }
 
     @Test(arguments: [
-        (#""court.in_force"]}"#, #""person.surname"]}"#, "encrypted"),
+        (#""paths":["residence.settlement""#, #""paths":["verdict_ref""#, "encrypted"),
         (#""account":"16-1""#, #""account":"99""#, "no register 99"),
         (#""in":["CONV","#, #""in":["GONE","#, "no state GONE"),
-        (#""state":"PUBLISHED","kind":"CT-1""#, #""state":"PUBLISHED","kind":"CR-1""#, "CR-1 has no field court.code"),
+        (#""state":"PUBLISHED","kind":"CT-1""#, #""state":"PUBLISHED","kind":"CR-1""#, "CR-1 has no field outcome"),
     ])
     func aFileThatWouldPublishTooMuchIsRefused(old: String, new: String, reason: String) throws {
         try requireRefusal(of: "PUBLICATION.json", replacing: old, with: new, reason)

@@ -28,7 +28,7 @@ import Testing
 
     @Test func everyRuleOfDocumentScopeHasACase() throws {
         let edition = try Catalogue.embedded().newest
-        let elsewhere: Set = ["V002", "V003", "V006"]
+        let elsewhere: Set = ["V002", "V003", "V006", "V020"]
         let covered = Set(allRuleCases.map(\.code))
         for rule in edition.rules where rule.scope == .document && !["J", "I"].contains(rule.code.first) {
             let isElsewhere = elsewhere.contains(rule.code) || CoverageTests.elsewhere[rule.code] != nil
@@ -303,7 +303,7 @@ import Testing
 
     @Test func aNodeAcceptsEventsOfItsRegionAndABodyWithoutARegionAcceptsAll() throws {
         var desk = try Desk()
-        let example = try desk.example("CR-1")
+        let example = try desk.example("AD-1")
         var context = Desk.context(for: example)
         context.territory = "KZ-75"
         #expect(desk.codes(example, in: context).contains("V007 region"))
@@ -311,6 +311,29 @@ import Testing
             context.territory = territory
             #expect(!desk.codes(example, in: context).contains("V007 region"))
         }
+    }
+
+    @Test func anOfficeAcceptsTheCardsOfACaseAboutAnotherRegion() throws {
+        var desk = try Desk()
+        for kind in ["CR-1", "CR-2", "CR-3", "CR-4", "CT-1"] {
+            let example = try desk.example(kind)
+            var context = Desk.context(for: example)
+            #expect(!desk.codes(example, in: context).contains("V020 region"))
+            context.territory = "KZ-75"
+            let codes = desk.codes(example, in: context)
+            #expect(codes.contains("V020 region") && !codes.contains("V007 region"), "\(kind)")
+        }
+    }
+
+    /// A spreadsheet drops leading zeros.
+    @Test(arguments: ["0040", "40", "40.0"]) func anOfficialCodeIsReadWithoutItsZeros(written: String) throws {
+        var desk = try Desk()
+        let card = try desk.example("CR-3").setting("decision", .text("TRANS")).setting("decision_code", .text(written))
+        guard case .accepted(let checked) = desk.check(card) else {
+            Issue.record("the card was refused: \(desk.codes(card))")
+            return
+        }
+        #expect(checked.values.contains { $0.value == .text("0040") })
     }
 
     /// Cards of an earlier register. Karaganda Region has its code since 2022, and account 3 its present name.
@@ -329,7 +352,7 @@ import Testing
 
     @Test func aSuccessorAcceptsEventsOfAClosedBodysRegion() throws {
         var desk = try Desk()
-        let example = try desk.example("CR-1")
+        let example = try desk.example("AD-1")
         let known = Desk.context(for: example)
         func context(_ succeeded: Set<String>) -> CheckContext {
             CheckContext(

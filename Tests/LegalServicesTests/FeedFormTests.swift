@@ -15,7 +15,7 @@ struct FeedFormTests {
     @Test func textsAndNumbersOfCasesStayAtTheCentre() throws {
         let fields = [
             ("CR-1", "case_no"), ("CR-1", "joined_case_no"), ("CR-1", "case_user"), ("CF-1", "asset_no"),
-            ("CV-2", "previous_case_no"), ("DS-1", "body"), ("CR-2", "person.iin"),
+            ("CV-2", "previous_case_no"), ("DS-1", "body"), ("CR-2", "person.iin"), ("CR-1", "split_from_case_no"),
         ]
         for (kind, path) in fields { #expect(try form(kind, path) == nil, "\(kind).\(path)") }
     }

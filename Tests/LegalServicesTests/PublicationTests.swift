@@ -16,12 +16,14 @@ struct PublicationTests {
 
     private let proceeding: Proceeding
     private let publication: Proceeding.Publication
+    private let limits: PublicationLimits
     private var cards: ProceedingCards
 
     init() throws {
         let catalogue = try Self.catalogue.get()
         proceeding = try #require(catalogue.newest.proceedings.first { $0.publication != nil })
         publication = try #require(proceeding.publication)
+        limits = try #require(catalogue.publicationLimits(on: Self.today))
         cards = ProceedingCards(catalogue)
         _ = try cards.addExample(
             proceeding.opening, on: Self.today.adding(days: -9), [("COURT-KZ-39/ct1-000001", Self.verdict)])
@@ -92,40 +94,94 @@ struct PublicationTests {
 
     // MARK: Verdict and account
 
-    @Test func aConvictedAdultIsPublished() throws {
-        var check = PublicationCheck(today: Self.today)
-        check.note(try verdict(), publication)
-        check.note(Self.entry("CONV"), publication, changed: nil)
-        #expect(check.isPublished && check.withdrawn == nil)
+    private func check(_ note: (inout PublicationCheck) -> Void) -> PublicationCheck {
+        var check = PublicationCheck(limits, today: Self.today)
+        note(&check)
+        return check
     }
 
-    @Test(arguments: [
-        (#""birth_date":"1985-07-07""#, #""birth_date":"2009-07-07""#), (#""outcome":"CONV""#, #""outcome":"ACQ""#),
-        (#","in_force":"2026-06-20""#, ""),
-    ])
-    func aMinorAndAPersonWithoutAConvictionInForceAreNot(old: String, new: String) throws {
-        var edits = [(old, new)]
-        // The IIN contains the birth date.
-        if old.contains("birth") { edits.append(("850707100017", "090707500012")) }
-        var check = PublicationCheck(today: Self.today)
-        check.note(try verdict(edits), publication)
-        #expect(!check.isPublished && check.withdrawn == Self.today.adding(days: -30))
+    @Test(
+        arguments: [
+            ([13], nil), ([14], .victimTooOld), ([], .victimAgeUnknown), ([9, 13], nil), ([13, 14], .victimAgesDiffer),
+        ] as [([Int64], PublicationBar.Reason?)])
+    func everyStatedVictimMustBeUnderFourteen(ages: [Int64], reason: PublicationBar.Reason?) {
+        #expect(check { $0.note(victimAges: ages.map { ("", $0) }) }.refusal?.reason == reason)
     }
 
-    @Test(arguments: ["ACQ", "TERM", "ACCU", "OTHER"])
-    func anOverturnedVerdictWithdrawsTheEntry(state: String) {
-        var check = PublicationCheck(today: Self.today)
-        check.note(Self.entry(state), publication, changed: Self.today.adding(days: -1))
-        #expect(!check.isPublished && check.withdrawn == Self.today.adding(days: -1))
-        check.withdraw(on: nil)
-        #expect(check.withdrawn == Self.today.adding(days: -1), "a reason without a day hides no other day")
+    @Test func anAppealThatMakesTheOffenderAMinorEndsThePublication() {
+        #expect(check { $0.note(offenderAge: 18, others: [18]) }.isPublished)
+        #expect(check { $0.note(offenderAge: 18, others: [17]) }.refusal?.reason == .minor)
+        #expect(check { $0.note(offenderAge: nil, others: [30]) }.refusal?.reason == .offenderAgeUnknown)
     }
 
-    @Test func withoutVerdictOrAccountNobodyIsPublished() {
-        var (first, second) = (PublicationCheck(today: Self.today), PublicationCheck(today: Self.today))
-        first.note(nil, publication)
-        second.note(nil, publication, changed: nil)
-        #expect(!first.isPublished && !second.isPublished)
+    @Test func aPrisonerCanBeApprovedButAnUndecidedPersonCannot() {
+        let prisoner = check { $0.note(.serving(isInCustody: true), of: "1") }
+        #expect(prisoner.isWaiting && prisoner.refusal == nil)
+        for standing in [Standing.undecided([]), nil] {
+            #expect(check { $0.note(standing, of: "1") }.refusal?.reason == .undecided)
+        }
+        #expect(check { $0.note(custody: .ended(since: Self.today, .term), of: "2") }.isPublished)
+    }
+
+    @Test func aBlockHidesTheOtherReasonsAndTheFirstDayCounts() {
+        let blocked = check {
+            $0.bar(.convictionEnded, on: Self.today.adding(days: -1))
+            $0.bar(.blocked, on: Self.today)
+            $0.bar(.otherPerson)
+        }
+        #expect(blocked.reasons.map(\.reason) == [.blocked] && !blocked.isWaiting)
+        #expect(blocked.withdrawn == Self.today.adding(days: -1))
+    }
+
+    @Test func thePublicDayIsNeitherPrivateNorBeforeTheApproval() {
+        let (long, known) = (Self.today.adding(days: -90), Self.today.adding(days: -5))
+        #expect(check { $0.note(.ended(since: long, .card), of: "1", known: known) }.withdrawn == nil)
+        var late = check { $0.note(.ended(since: long, .term), of: "1", known: known) }
+        #expect(late.withdrawn == known)
+        late.approvedOn = Self.today
+        #expect(late.withdrawn == Self.today)
+    }
+
+    @Test func storedDuplicatesNameThePersonOnceAndEndTogether() throws {
+        func decided(_ steps: (outcome: String, daysAgo: Int)...) throws -> PublicationDecision {
+            var other = try Self()
+            for step in steps { try other.decide(step.outcome, daysAgo: step.daysAgo) }
+            return try #require(try other.decision)
+        }
+        func reasons(_ own: PublicationDecision?, _ others: PublicationDecision...) -> [PublicationBar.Reason] {
+            check { $0.note(own: own, others: others.map { ("2", $0) }) }.reasons.map(\.reason)
+        }
+        let (old, new) = (try decided(("PUBLISHED", 6)), try decided(("PUBLISHED", 1)))
+        let withdrawn = try decided(("PUBLISHED", 7), ("WITHDRAWN", 3))
+        #expect(reasons(old, new) == [.duplicate] && reasons(new, old) == [] && reasons(nil, old) == [.duplicate])
+        #expect(reasons(old, withdrawn) == [.duplicateWithdrawn])
+        #expect(reasons(nil, old, withdrawn) == [] && reasons(new, old, withdrawn) == [])
+    }
+
+    @Test func noFieldOfTheResidenceNamesAHouseOrFlat() {
+        for path in limits.residence where path != limits.building {
+            for text in ["Абай даңғылы", "ул. 8 Марта", "5-й микрорайон", "Қостанай облысы, Рудный", ""] {
+                #expect(!limits.namesDwelling(text, at: path), "\(text)")
+            }
+            for text in ["Абая 12", "Абая, 12 а", "Абай, 12-үй", "кв. 4, ул. Абая", "Абая 12/4", "Абая 12, Рудный"] {
+                #expect(limits.namesDwelling(text, at: path), "\(text)")
+            }
+        }
+        for text in ["12", "12а", "12/1"] { #expect(!limits.namesDwelling(text, at: limits.building), "\(text)") }
+        for text in ["12-4", "12, 4", "кв.4", "1/2/3"] {
+            #expect(limits.namesDwelling(text, at: limits.building), "\(text)")
+        }
+    }
+
+    @Test func anEditionWithoutLimitsTakesTheBuiltInOnes() throws {
+        let newest = cards.catalogue.newest
+        var old = proceeding
+        old.publication?.limits = nil
+        let edition = Edition(
+            from: newest.from, kinds: newest.kinds, codeLists: newest.codeLists, accountTypes: newest.accountTypes,
+            forms: [], rules: newest.rules, regions: newest.regions, settlements: [], calendar: newest.calendar,
+            proceedings: [old])
+        #expect(Catalogue(editions: [edition]).publicationLimits(on: Self.today) == limits)
     }
 
     /// Release 3.0.0 let two supervisors publish a thief. Nobody ever saw the name.
@@ -153,25 +209,15 @@ struct PublicationTests {
         #expect(publication.hasAdmitted(corrected, hasEntry: true, Self.today))
     }
 
-    private static func entry(_ state: String) -> AccountEntry {
-        let serial = Serial(year: 2026, serial: 7)
-        return AccountEntry(
-            scope: AccountScope(type: "16-1", key: "case"), subject: SubjectNumber(1),
-            number: AccountNumber(type: "16-1", serial: serial, part: 1), state: state,
-            isEnded: !["CONV", "ACCU"].contains(state), opened: today.adding(days: -60), ended: nil, until: nil,
-            isConflict: false, history: [])
-    }
-
     // MARK: Content
 
-    @Test(arguments: Language.allCases) func theListShowsNameYearAndVerdictAlone(language: Language) throws {
-        let record = try verdict()
-        let person = try #require(PublishedPerson(record: record, publication: publication).answer(in: language))
+    @Test func theListShowsNoFactOfTheVerdictAndNoAddressOfACard() throws {
+        let shown = PublishedPerson(verdict: try verdict(), proposal: cards.cards[0], limits: limits)
+        let person = try #require(shown.answer)
         #expect(person.name == "Әбдірахманов Қайрат Нұрланұлы" && person.birthYear == 1985)
-        #expect(person.facts.map(\.path) == ["articles.code", "court.code", "court.in_force"])
-        #expect(person.facts.last?.value == "20.06.2026")
+        #expect(person.birthDate == "1985-07-07" && person.residence == nil && person.facts.isEmpty)
         let text = String(decoding: person.bytes, as: UTF8.self)
-        for hidden in ["850707100017", "07-07", "Абай", "039911225", "Абдрахманов", "Ысқақова"] {
+        for hidden in ["850707100017", "188", "3910", "Абай", "039911225", "Абдрахманов", "Ысқақова"] {
             #expect(!text.contains(hidden), "\(hidden)")
         }
     }

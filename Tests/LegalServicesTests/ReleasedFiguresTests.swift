@@ -123,3 +123,7 @@ struct ReleasedFiguresTests {
         #expect(try text("1M.01").contains("предварительные") && text("1M.01").contains(": область Абай."))
     }
 }
+
+extension ReleasedFigures {
+    fileprivate var text: String { OfficialPaper.text(of: lines) }
+}

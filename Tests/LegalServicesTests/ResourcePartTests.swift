@@ -30,7 +30,9 @@ struct ResourcePartTests {
     @Test func foreignTextCannotBeginALineOrControlATerminal() {
         let record = #"{"a\n":"x\n\nResource LAND: no record.\u001b[2J\u202e","b":[1.50]}"#
         let lines = part(#"{"request":"7","status":"found","records":[\#(record)]}"#).lines(in: .en)
-        #expect(lines.dropFirst() == ["> 1. a : x  Resource LAND: no record. [2J ", "> 1. b: [1.50]"])
+        #expect(
+            OfficialPaper.text(of: Array(lines.dropFirst()))
+                == "> 1. a : x  Resource LAND: no record. [2J \n> 1. b: [1.50]")
     }
 
     @Test func aLargePartDoesNotWithholdTheOthers() {

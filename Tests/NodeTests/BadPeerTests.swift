@@ -77,7 +77,7 @@ struct BadPeerTests {
         static var now: UInt64 { UInt64(Date().timeIntervalSince1970) }
 
         /// - Parameter life: life of the node's first certificate, or nil for a new certificate.
-        init(life: CertificateLife? = nil) async throws {
+        init(life: CertificateLife? = nil, doesOwnWork: Bool = true) async throws {
             let folder = try TemporaryFolder()
             self.folder = folder
             port = try Ports.free()
@@ -100,7 +100,7 @@ struct BadPeerTests {
             authority = try Authority(
                 cluster: cluster, certificate: [UInt8](try #require(Data(base64Encoded: base64))), keyPEM: key)
             if let life { try authority.date(directory, cluster: cluster, life) }
-            let node = try await house.open(OpenOptions(directory: path))
+            let node = try await house.open(OpenOptions(directory: path, doesOwnWork: doesOwnWork))
             self.node = node
             running = Task { try await node.run() }
             // The first entries are an empty one, the start of the lead and the node's address.

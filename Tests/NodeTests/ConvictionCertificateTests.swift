@@ -13,63 +13,32 @@ import Testing
 /// Certificates of convictions. A wrong one costs somebody a job, or gives it to somebody who must not have it.
 @Suite(.serialized, .timeLimit(.minutes(5)))
 struct ConvictionCertificateTests {
-    private static let facts = ComparedFacts(same: ["surname", "name", "birth"])
-
-    private static func accounts(_ state: String?) -> [SubjectAnswer.Account] {
-        state.map { [.init(type: "1", number: "1/2026/00000001", state: $0)] } ?? []
-    }
-
-    /// Returns an answer with one person.
-    ///
-    /// - Parameter other: state of somebody who is perhaps the same person.
-    private static func found(_ state: String?, perhaps other: String? = nil) -> PersonFindAnswer {
-        let perhaps = other.map { [SubjectAnswer.Perhaps(subject: "8", facts: facts, accounts: accounts($0))] }
-        return PersonFindAnswer(
-            freshness: [],
-            subjects: [
-                SubjectAnswer(
-                    subject: "7", iin: nil, bin: nil, names: ["Ахметов Ержан"], birth: nil, records: [],
-                    accounts: accounts(state), foundBy: facts, perhaps: perhaps ?? [])
-            ])
-    }
-
     private static let nobody = PersonFindAnswer(freshness: [], subjects: [])
+
+    private static let audiences = Result { try Catalogue.embedded().audiences(on: Day(year: 2027, month: 1, day: 1)) }
 
     @Test(
         arguments: [
-            (nil, 0), ("SUSP", 0), ("DEF", 0), ("TERM", 0), ("ACQ", 0), ("SPENT", 0), ("REMOVED", 0), ("CANCELLED", 0),
-            ("CONV", 1), ("SERVED", 1), ("AMNESTY", 1),
-        ] as [(String?, Int)])
-    func onlyAConvictionInForceStandsInTheCertificate(state: String?, count: Int) throws {
-        let edition = try Catalogue.embedded().newest
-        let found = Self.found(state)
-        #expect(try ConvictionCertificate.convictions(of: found, among: Self.nobody, in: edition).count == count)
+            ("SUSP", false, true), ("DEF", false, true), ("TERM", false, false), ("ACQ", false, false),
+            ("SPENT", false, true), ("REMOVED", false, true), ("CANCELLED", false, false), ("CONV", true, true),
+            ("SERVED", true, true), ("AMNESTY", true, true),
+        ] as [(String, Bool, Bool)])
+    func onlyAConvictionInForceStandsInTheCertificate(state: String, isListed: Bool, countsAsCorruption: Bool) throws {
+        let plain = CertificateDecision(audience: .certificate, audiences: try Self.audiences.get())
+        let corruption = CertificateDecision(audience: .corruptionCertificate, audiences: plain.audiences)
+        #expect(plain.canDepend(onType: "1", state: state) == isListed && !plain.canDepend(onType: "6-2", state: state))
+        #expect(corruption.canDepend(onType: "9", state: state) == countsAsCorruption)
+        #expect(!corruption.canDepend(onType: "1", state: state))
     }
 
-    @Test func nothingIsCertifiedWhileAConvictionCanBeThatOfANamesake() throws {
+    @Test func noCleanCertificateRestsOnAnIncompleteSearch() throws {
+        var (running, loading, crowd) = (Self.nobody, Self.nobody, Self.nobody)
+        (running.derivedPercent, loading.openLoads, crowd.isCut) = (40, ["OLD"], true)
         let edition = try Catalogue.embedded().newest
-        func refusal(_ found: PersonFindAnswer, _ named: PersonFindAnswer) -> NodeError.Code? {
-            do throws(NodeError) {
-                _ = try ConvictionCertificate.convictions(of: found, among: named, in: edition)
-                return nil
-            } catch {
-                return error.code
-            }
-        }
-        #expect(refusal(Self.found(nil, perhaps: "CONV"), Self.nobody) == .conflict)
-        #expect(refusal(Self.found(nil, perhaps: "SUSP"), Self.nobody) == nil)
-        #expect(refusal(Self.nobody, Self.found("CONV")) == .conflict, "no card has the IIN of the request")
-        #expect(refusal(Self.found(nil), Self.found("CONV")) == .conflict, "a card with the IIN hides nobody")
-        #expect(refusal(Self.nobody, Self.found("SPENT")) == nil && refusal(Self.nobody, Self.nobody) == nil)
-        var crowd = Self.found(nil, perhaps: "SUSP")
-        crowd.subjects[0].hasTooManyNamesakes = true
-        #expect(refusal(crowd, Self.nobody) == .conflict, "a person who is not shown can be the convict")
-        var running = Self.found(nil)
-        running.derivedPercent = 40
-        #expect(refusal(running, Self.nobody) == .refused, "the accounts can lack a conviction")
-        var (clean, convicted) = (Self.nobody, Self.found("CONV"))
-        (clean.openLoads, convicted.openLoads) = (["OLD"], ["OLD"])
-        #expect(refusal(clean, Self.nobody) == .refused && refusal(convicted, Self.nobody) == nil)
+        #expect(throws: NodeError.self) { try CertificateCheck.requireReadable(running, Self.nobody, in: edition) }
+        #expect(CertificateCheck.reasonAgainstClean(loading, Self.nobody)?.code == .refused)
+        #expect(CertificateCheck.reasonAgainstClean(Self.nobody, crowd)?.code == .conflict)
+        #expect(CertificateCheck.reasonAgainstClean(Self.nobody, Self.nobody) == nil)
     }
 
     @Test(arguments: [
@@ -80,16 +49,16 @@ struct ConvictionCertificateTests {
         var known = PartyIdentity(slot: 1, isEntity: false)
         known.name = .init(surname: surname, name: name, patronymic: "")
         for (surname, name) in [("Suharjono", "-"), ("-", "Suharjono")] {
-            let names = try ConvictionCertificate.names(of: Self.request(surname, name))
+            let names = try CertificateApplicant.names(of: Self.request(surname, name))
             #expect(names == ["Suharjono"])
-            #expect(ConvictionCertificate.isNamed(names, in: [known]) == isPossible)
+            #expect(CertificateApplicant.isNamed(names, in: [known]) == isPossible)
         }
     }
 
     /// Otherwise a forgotten first name would hide namesakes, and their convictions.
     @Test(arguments: [("Ахметов", ""), ("Ахметов", " "), ("", "Ержан"), ("-", "-")])
     func anEmptyNameIsNoMissingOne(surname: String, name: String) {
-        #expect(throws: NodeError.self) { try ConvictionCertificate.names(of: Self.request(surname, name)) }
+        #expect(throws: NodeError.self) { try CertificateApplicant.names(of: Self.request(surname, name)) }
     }
 
     @Test(arguments: [
@@ -97,7 +66,7 @@ struct ConvictionCertificateTests {
         ("Цой В.И.", "-", false), ("О", "И", false), ("Ю", "Олег", true), ("Rahman", "Md. Karim", true),
     ])
     func aCertificateNeedsNamesInFull(surname: String, name: String, isAccepted: Bool) {
-        let names = try? ConvictionCertificate.names(of: Self.request(surname, name))
+        let names = try? CertificateApplicant.names(of: Self.request(surname, name))
         #expect(names == (isAccepted ? [surname, name] : nil))
     }
 
@@ -106,7 +75,7 @@ struct ConvictionCertificateTests {
         let catalogue = nodes.node.catalogue.newest
         let edits = [("850707100017", "850707100027"), ("039911225", "039911226"), ("Нұрланұлы", "Болатұлы")]
         let fine = edits.reduce(try #require(catalogue.kind("AD-1")).example) { $0.replacing($1.0, with: $1.1) }
-        try await nodes.register(cards: [try #require(catalogue.kind("CT-1")).example, fine])
+        try await nodes.register(cards: [try #require(catalogue.kind("CT-1")).recentExample, fine])
         try await nodes.untilAccountsAreDerived()
         let text = try await nodes.certificate("850707100027", "Әбдірахманов", "Қайрат", "1985-07-07")
         #expect(text.contains(ConvictionCertificate.none.kk))
@@ -121,7 +90,7 @@ struct ConvictionCertificateTests {
 
     @Test func aCertificateNamesTheConvictionOfThisPersonAlone() async throws {
         let nodes = try await JoinedNodes()
-        try await nodes.register(cards: [try #require(nodes.node.catalogue.newest.kind("CT-1")).example])
+        try await nodes.register(cards: [try #require(nodes.node.catalogue.newest.kind("CT-1")).recentExample])
         try await nodes.untilAccountsAreDerived()
         let convicted = try await nodes.certificate("850707100017", "Әбдірахманов", "Қайрат", "1985-07-07")
         #expect(convicted.contains(ConvictionCertificate.some.kk) && convicted.contains("07.07.1985"))
@@ -138,7 +107,7 @@ struct ConvictionCertificateTests {
         try await nodes.close()
     }
 
-    @Test func aForeignConvictionIsNamedAndAnImpossibleBirthDateIsRefused() async throws {
+    @Test func aForeignConvictionIsLeftOutAndAnImpossibleBirthDateIsRefused() async throws {
         let nodes = try await JoinedNodes()
         let card = try #require(nodes.node.catalogue.newest.kind("FC-1")).example
         try await nodes.register(cards: [card])
@@ -146,7 +115,7 @@ struct ConvictionCertificateTests {
         let person = try JSONFields(#require(JSONReader.read(Array(card.utf8))["person"]))
         let (iin, surname, name) = try (person.text("iin"), person.text("surname"), person.text("name"))
         let text = try await nodes.certificate(iin, surname, name, person.text("birth_date"))
-        #expect(text.contains("№ 6-2/") && !text.contains(ConvictionCertificate.none.kk))
+        #expect(!text.contains("6-2/") && text.contains(ConvictionCertificate.none.kk))
         let refusal = await #expect(throws: NodeError.self) {
             _ = try await nodes.certificate(iin, surname, name, "2085-07-07")
         }
@@ -161,7 +130,9 @@ struct ConvictionCertificateTests {
             (#""iin":"850707100017""#, #""no_iin_reason":"FOREIGN""#), ("Қайрат", "Қайрас"), ("Кайрат", "Кайрас"),
             ("039911225", "039911226"),
         ]
-        let verdict = edits.reduce(try #require(catalogue.kind("CT-1")).example) { $0.replacing($1.0, with: $1.1) }
+        let verdict = edits.reduce(try #require(catalogue.kind("CT-1")).recentExample) {
+            $0.replacing($1.0, with: $1.1)
+        }
         for card in [verdict, try #require(catalogue.kind("AD-1")).example] {
             try await nodes.register(cards: [card])
             try await nodes.untilAccountsAreDerived()
@@ -180,7 +151,7 @@ struct ConvictionCertificateTests {
         let (catalogue, iin) = (nodes.node.catalogue.newest, "850707100017")
         func card(_ kind: String, _ surname: String, _ name: String) throws -> String {
             let edits = [("Әбдірахманов", surname), ("Абдрахманов", surname), ("Қайрат", name), ("Кайрат", name)]
-            return edits.reduce(try #require(catalogue.kind(kind)).example) { $0.replacing($1.0, with: $1.1) }
+            return edits.reduce(try #require(catalogue.kind(kind)).recentExample) { $0.replacing($1.0, with: $1.1) }
         }
         let verdict = try card("CT-1", surname, name).replacing("039911225", with: "039911226")
             .replacing(#""iin":"\#(iin)""#, with: #""no_iin_reason":"FOREIGN""#)
@@ -206,7 +177,7 @@ struct ConvictionCertificateTests {
     /// A clerk has written the number of the person who asks on the card of a convicted twin.
     @Test func theConvictionOfATwinIsNotCertified() async throws {
         let nodes = try await JoinedNodes()
-        try await nodes.register(cards: [try #require(nodes.node.catalogue.newest.kind("CT-1")).example])
+        try await nodes.register(cards: [try #require(nodes.node.catalogue.newest.kind("CT-1")).recentExample])
         try await nodes.untilAccountsAreDerived()
         let iin = "850707100017"
         func certificate(_ subject: UInt64?) async throws -> String {
@@ -231,7 +202,7 @@ struct ConvictionCertificateTests {
         ]
         let example = try #require(catalogue.kind("WN-1")).example
         let stranger = edits.reduce(example) { $0.replacing($1.0, with: $1.1) }
-        try await nodes.register(cards: [try #require(catalogue.kind("CT-1")).example, stranger])
+        try await nodes.register(cards: [try #require(catalogue.kind("CT-1")).recentExample, stranger])
         try await nodes.untilAccountsAreDerived()
         let iin = "850707100017"
         let known = try service.persons.store.subjects.find(.iin(iin))
@@ -255,7 +226,7 @@ struct ConvictionCertificateTests {
     @Test func noPaperGivesACardWithAMistypedNumberToTheOwnerOfTheNumber() async throws {
         let nodes = try await JoinedNodes()
         let (service, iin) = (nodes.service, "900101300017")
-        let verdict = try #require(nodes.node.catalogue.newest.kind("CT-1")).example
+        let verdict = try #require(nodes.node.catalogue.newest.kind("CT-1")).recentExample
         try await nodes.register(cards: [verdict.replacing("850707100017", with: iin)])
         try await nodes.untilAccountsAreDerived()
         func sheet(_ subject: UInt64?) async throws -> String {
@@ -301,7 +272,7 @@ struct ConvictionCertificateTests {
         let catalogue = nodes.node.catalogue.newest
         let namesake = try #require(catalogue.kind("WN-1")).example
             .replacing("850707100017", with: "850707100027").replacing("039911225", with: "039911226")
-        try await nodes.register(cards: [try #require(catalogue.kind("CT-1")).example, namesake])
+        try await nodes.register(cards: [try #require(catalogue.kind("CT-1")).recentExample, namesake])
         try await nodes.untilAccountsAreDerived()
         // The answer sheet has only the person's own data, and the officer learns that there can be more.
         let request = DisclosureRequest(iin: "850707100027", basis: "request 1", purpose: "answer")
@@ -324,6 +295,16 @@ struct ConvictionCertificateTests {
             Caller(officer: "officer:a"))
         #expect(await refusal()?.sentence.text.contains("Act 1-p blocks") == true)
         try await nodes.close()
+    }
+}
+
+extension CardKind {
+    /// The example with a verdict of last month, so that its sentence is still running on any day of the test.
+    var recentExample: String {
+        guard field(path: "sentence_kind") != nil else { return example }
+        let today = SystemClock.today
+        return example.replacing("2026-06-05", with: today.adding(days: -30).text)
+            .replacing("2026-06-20", with: today.adding(days: -15).text)
     }
 }
 

@@ -64,6 +64,11 @@ struct ExportTests {
         let block = PersonalChangeRequest(
             verb: "block", matter: nil, iin: Self.iin, subject: nil, records: [], ground: "94-V/24/1/4", act: act)
         _ = try await matters.begin(.block, block, officer)
+        let query = ["complete": "true", "basis": "order 25", "purpose": "archive"]
+        let call = ServiceCall(.exportRecords, query: query, caller: Caller(officer: "first"))
+        let handlers = nodes.service.handlers
+        let refusal = await #expect(throws: NodeError.self) { _ = try await handlers.answer(call) }
+        #expect(refusal?.field == "complete")
         let blocked = try await export(nodes)
         let line = try #require(blocked.records.first)
         #expect(blocked.totals.blocked == 1 && line["wanted"]?["iin"] == .string(Self.iin))

@@ -20,7 +20,7 @@ struct HeldAnswerTests {
 
     @Test func aThiefWithStrayMarksIsPublishedOnlyWhileASupervisorConfirmsThem() async throws {
         let office = try await Office()
-        let verdict = try await office.add("CT-1", ["marks": .texts(["SEXMIN", "TERR"])])
+        let verdict = try await office.add("CT-1", ["marks": .texts(["SEXMIN", "TERR"]), "victim_age": .integer(9)])
         let proposal = try await office.add("PB-1", ["verdict_ref": .string(verdict.name)])
         let person = try await office.person()
         #expect(person.accounts.map(\.type) == ["1"])
@@ -49,7 +49,9 @@ struct HeldAnswerTests {
 
     @Test func aHeldAcquittalStopsTheCertificateAndThePublication() async throws {
         let office = try await Office()
-        let offence: [String: JSONValue] = ["marks": .texts(["SEXMIN"]), "articles": Self.article("CC-121")]
+        let offence: [String: JSONValue] = [
+            "marks": .texts(["SEXMIN"]), "articles": Self.article("CC-121"), "victim_age": .integer(9),
+        ]
         let verdict = try await office.add("CT-1", offence)
         let proposal = try await office.add("PB-1", ["verdict_ref": .string(verdict.name)])
         #expect(try await office.publish(proposal.number).hasPrefix("registered"))
@@ -61,7 +63,7 @@ struct HeldAnswerTests {
                 "sentence_kind": .null, "sentence_months": .null,
             ]) { $1 })
         let refusal = await #expect(throws: NodeError.self) { _ = try await office.certificate() }
-        #expect([verdict, other].contains { "\(String(describing: refusal))".contains($0.number) })
+        #expect([verdict, other].contains { refusal.names($0.number) })
         #expect(try await office.published().map(\.isWaiting) == [true])
         try await office.nodes.close()
     }
@@ -74,7 +76,7 @@ struct HeldAnswerTests {
         let shown = try #require(entry.substance).json.line
         #expect(entry.state == "CONV" && !shown.contains("CC-999") && !shown.contains("CC-192"), "\(shown)")
         let refusal = await #expect(throws: NodeError.self) { _ = try await office.certificate() }
-        #expect(refusal?.code == .conflict && "\(String(describing: refusal))".contains(verdict.number))
+        #expect(refusal?.code == .conflict && refusal.names(verdict.number))
         let sheet = try await office.sheet()
         #expect(sheet.contains(AnswerSheet.Words.underReview.en) && !sheet.contains("Art. 999"), "\(sheet)")
         try await office.confirm(verdict.number)
@@ -87,7 +89,7 @@ struct HeldAnswerTests {
         try await office.add("CT-1")
         let release = try await office.add("CT-2", ["event": .string("SPENT"), "date": .string("2020-01-15")])
         let refusal = await #expect(throws: NodeError.self) { _ = try await office.certificate() }
-        #expect("\(String(describing: refusal))".contains(release.number))
+        #expect(refusal.names(release.number))
         try await office.nodes.close()
     }
 
@@ -134,6 +136,10 @@ struct HeldAnswerTests {
     }
 }
 
+extension NodeError? {
+    fileprivate func names(_ card: String) -> Bool { self?.problem.json.line.contains(card) == true }
+}
+
 /// Nodes at which a clerk registers example cards, which are all about one person.
 private final class Office {
     private static let iin = "850707100017"
@@ -148,7 +154,8 @@ private final class Office {
     func add(_ kind: String, _ fields: [String: JSONValue] = [:]) async throws -> (name: String, number: String) {
         count += 1
         let fields = fields.merging(["doc_id": .string("card-\(count)")]) { $1 }
-        let example = try JSONReader.read(Array(try #require(nodes.node.catalogue.newest.kind(kind)).example.utf8))
+        let example = try JSONReader.read(
+            Array(try #require(nodes.node.catalogue.newest.kind(kind)).recentExample.utf8))
         guard case .object(let members) = example else { throw BadPeerTests.Centre.Wrong() }
         let card = JSONValue.object(
             members.filter { fields[$0.name] == nil } + fields.filter { $0.value != .null }.map { .init($0, $1) })

@@ -59,7 +59,7 @@ struct IncompleteFigureTests {
             #expect(dead.missingCards.isEmpty && dead.total.atLeast.isEmpty)
         }
 
-        try await nodes.register(cards: [card("RA-2", ["ra2-000081": "ra2-2", "MEDIUM": "LIGHT"])])
+        try await nodes.register(cards: [card("RA-2", ["ra2-000081": "ra2-2", "MEDIUM": "UNGRADED"])])
         #expect(try await missing(run("DTP-1", nodes)).isEmpty)
         #expect(try await count(#"{"kind":"RA-2","local":true}"#, at: nodes.node).missingCards.isEmpty)
         try await nodes.close()
@@ -84,7 +84,9 @@ struct IncompleteFigureTests {
             #expect(try await severities(local: local) == (["": .integer(1), "MEDIUM": .integer(1)], [2]))
         }
         let report = try await run("1-M", nodes)
-        #expect(report.heldCards.map(\.cards) == [2, 2] && report.gapMarks.map(\.en).joined().contains("2 (CR-1)"))
+        // The open offences count in the next year, too.
+        #expect(report.heldCards.map(\.cards) == [2, 2, 2, 2])
+        #expect(report.gapMarks.map(\.en).joined().contains("2 (CR-1)"))
         #expect(try await run("1-M", nodes, ["period": "2025"]).heldCards.isEmpty)
         #expect(try await run("1-M", nodes, ["territory": "KZ-75"]).heldCards.isEmpty)
         #expect(try await count(#"{"kind":"CR-1"}"#, at: nodes.centre.node).heldCards.map(\.cards) == [1])

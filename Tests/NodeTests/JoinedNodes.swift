@@ -13,8 +13,9 @@ struct JoinedNodes {
     let service: CentreService
     let node: TerritoryService
 
-    init() async throws {
-        centre = try await BadPeerTests.Centre()
+    /// - Parameter doesOwnWork: false for a centre at which a derivation never ends.
+    init(doesOwnWork: Bool = true) async throws {
+        centre = try await BadPeerTests.Centre(doesOwnWork: doesOwnWork)
         territory = try await CertificateTests.Territory(at: centre, name: "kz-39-1", territory: "KZ-39")
         try await territory.start()
         service = try #require(centre.node as? CentreService)

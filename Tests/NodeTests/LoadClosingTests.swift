@@ -86,12 +86,16 @@ struct LoadClosingTests {
             let error = await #expect(throws: NodeError.self) { try await loads.close(call) }
             #expect(error?.field == field)
         }
-        let question = ReportQuestion(form: "1-M", period: "2014..2020", indicator: "1M.01", territory: "KZ-39")
+        let question = ReportQuestion(form: "1-M", period: "2014..2020", indicator: "1M.01.GROSS", territory: "KZ-39")
         #expect(try await nodes.service.reports.runReport(question).missingEarlier.count == 6)
 
         #expect(try await loads.close(closing(1)).counts == [.init(kind: "CR-1", year: 2019, cards: 1)])
         let report = try await nodes.service.reports.runReport(question)
         #expect(report.missingEarlier.map(\.period) == ["2014"] && report.missing.map(\.code) == ["KZ-39"])
+        let official = ReportQuestion(form: "1-M", period: "2019", indicator: "1M.01", territory: "KZ-39")
+        #expect(try await nodes.service.reports.runReport(official).missingKinds.map(\.kinds) == [["CR-3"]])
+        let section = ReportQuestion(form: "1-M", period: "2019", territory: "KZ-39", section: "1")
+        #expect(try await nodes.service.reports.runReport(section).missing.map(\.code).contains("KZ-39"))
         #expect(loads.warnings.isEmpty)
         #expect(throws: NodeError.self) { try loads.opening(sender, until: Day(0)) }
         try await nodes.centre.until("the territory knows the closing") {

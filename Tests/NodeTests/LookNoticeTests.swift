@@ -113,8 +113,7 @@ struct LookNoticeTests {
         #expect(Addressees.name(identities) == "Ахметов Ержан, 850707100017")
     }
 
-    /// After a destruction, only the memory of the leader has the addressee.
-    @Test func onlyAMessageWithoutAnAddresseeIsConfirmedBeforeAnybodyTakesIt() async throws {
+    @Test func theAddresseeOfADestructionIsStoredUntilTheDelivery() async throws {
         let nodes = try await JoinedNodes()
         let (service, data) = (nodes.service, nodes.service.personalData)
         try await nodes.register(cards: [try #require(nodes.node.catalogue.newest.kind("CT-1")).example])
@@ -131,8 +130,16 @@ struct LookNoticeTests {
             }
             #expect(refusal?.field == field, "the journal keeps the proof after the destruction")
         }
-        service.destroyedAddressees.forget(1)
+        // A new history is all that a restart or another leader has.
+        let history = OutboxHistory()
+        _ = try history.noted(in: service.store)
+        let (kept, stored) = (history.addressees(of: 1), DestroyedAddressees(queries: service.recordQueries))
+        #expect(try stored.addressees(in: kept).all.map { $0.hasSuffix("850707100017") } == [true])
+        let erased = try service.store.erasures.last()
+        _ = try await Self.change("release", notice, at: service)
+        _ = try await Self.change("take", notice, at: service)
         _ = try await Self.change("confirm", notice, at: service)
+        #expect(try stored.addressees(in: kept).all == [] && service.store.erasures.last() == erased + 1)
         let left = try OutboxAnswer(json: await service.ask(ServiceCall(.listOutbox, caller: Self.officer)))
         #expect(left.messages.isEmpty, "\(left)")
         try await nodes.close()

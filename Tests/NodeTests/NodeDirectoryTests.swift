@@ -114,6 +114,23 @@ import Testing
         #expect(await isSound(house, data))
     }
 
+    @Test func theDefaultSecretLiesBesideTheDirectoryAndMovesWithIt() async throws {
+        let (manager, file) = (FileManager.default, try NodeDirectory(data).newSecretFile())
+        let house = try await centre(secretFile: file)
+        #expect(try file == data + ".secret" && mode(file) == 0o600)
+        let (moved, secret) = (folder.path("moved"), try TestFile.bytes(file))
+        #expect(try NodeDirectory(data).newSecretFile(holding: secret) == file)
+        #expect(try NodeDirectory(data).newSecretFile(holding: [1]) == data + ".2.secret")
+
+        try manager.moveItem(atPath: data, toPath: moved)
+        _ = try await centre(secretFile: try NodeDirectory(data).newSecretFile())
+        #expect(try TestFile.bytes(file) == secret)
+        try manager.moveItem(atPath: file, toPath: moved + ".secret")
+        #expect(await isSound(house, moved))
+        try TestFile.write([UInt8](repeating: 7, count: 32), to: file)
+        #expect(await isSound(house, moved), "the former place has the secret of another node")
+    }
+
     @Test func theModeOfADirectoryCountsAndNotThatOfALinkToIt() throws {
         let link = folder.path("link")
         try FileManager.default.createSymbolicLink(atPath: link, withDestinationPath: data)

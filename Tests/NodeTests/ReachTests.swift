@@ -237,13 +237,13 @@ struct ReachTests {
         }
         #expect(
             try await work(centre, own, .registrar) == [
-                "late-proceedings", "due-proceedings", "held-cards", "discrepancies", "passed-limitations", "findings",
+                "late-proceedings", "due-proceedings", "held-cards", "discrepancies", "wanted-applicants",
+                "passed-limitations", "findings",
             ])
         #expect(
             try await work(centre, .nation, .supervisor) == [
-                "approvals", "late-proceedings", "due-proceedings", "held-cards", "discrepancies", "persons",
-                "search-pairs",
-                "passed-limitations",
+                "approvals", "late-proceedings", "due-proceedings", "held-cards", "undecided-standings",
+                "discrepancies", "persons", "search-pairs", "wanted-applicants", "passed-limitations",
                 "divided-persons", "changed-accounts", "findings", "late-forms", "changed-forms", "missing-holidays",
                 "ending-lists", "sender-certificates", "waiting-collections",
             ])

@@ -1,5 +1,7 @@
+import Admin
 import Contract
 import Law
+import Records
 import Reports
 import Testing
 
@@ -60,6 +62,22 @@ struct RecountedFormTests {
             let refusal = await #expect(throws: NodeError.self) { try await run(query) }
             #expect(refusal?.field == field && refusal?.sentence.contains(words) == true, "\(query)")
         }
+
+        // An act of the former counting rules has no method, and other figures than the cards give.
+        let figures = ["KZ", "KZ-39"].map { FiledReport.Figure(indicator: "1M.01", territory: $0, value: 5) }
+        let former = FiledReport(
+            form: "1-M", period: year, note: "", position: recount.presentPosition, figures: figures)
+        try await nodes.service.reports.decisions.decide([.reportPlaced(former)], try ActRequest(act), supervisor)
+        let (own, open) = (try await run([:]), try await run(["public": "true"]))
+        #expect(own.hasNewRules && own.figures.first?.value == .integer(1) && own.unfiled.contains("1M.01.GROSS"))
+        #expect(own.gapMarks.contains(PublishedChange.presentRules.words))
+        #expect(Set(own.checks.filter(\.isChange).map(\.indicator)) == ["1M.01"])
+        #expect(open.figures.first?.value == .integer(5) && Set(open.figures.map(\.indicator)) == ["1M.01"])
+        #expect(open.parts.isEmpty && open.gapMarks.contains(PublishedChange.formerRules.words))
+        #expect(try await !nodes.service.reports.hasChangedData(former), "new rules alone ask for no revision")
+        let single = try await run(["period": "2025-03"])
+        #expect(!single.hasNewRules && single.unfiled.isEmpty && single.officialPeriod == "2025-Q1")
+        #expect(single.periodNote != nil && own.periodNote == nil)
         try await nodes.close()
     }
 }

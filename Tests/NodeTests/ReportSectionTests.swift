@@ -24,7 +24,7 @@ struct ReportSectionTests {
                     ServiceCall(.runReport, names: ["form": "1-M"], query: query, caller: supervisor)))
         }
         let plain = try await run([:])
-        #expect(plain.sections == ["1"] && plain.section == nil)
+        #expect(plain.sections == ["1", "1-1"] && plain.section == nil)
         var full = try await run(["section": "1", "territory": "KZ-39", "language": "ru"])
         let section = try #require(full.section)
         #expect(section.territory == "KZ-39" && section.rows.first?.label == "Всего правонарушений")
@@ -42,7 +42,7 @@ struct ReportSectionTests {
         _ = try await centre.node.ask(
             ServiceCall(.placeReport, names: ["form": "1-M"], body: request.json.bytes(), caller: supervisor))
         let filed = try #require(service.reports.law.current.placed.revisions(form: "1-M", period: "2025-03").last)
-        #expect(filed.report.figures.filter(\.isOfSection).map(\.indicator) == ["section 1"])
+        #expect(filed.report.figures.filter(\.isOfSection).map(\.indicator).sorted() == ["section 1", "section 1-1"])
         #expect(try await run([:]).checks.isEmpty)
         #expect(try await run(["section": "1"]).checks.isEmpty)
         try await centre.close()

@@ -26,7 +26,7 @@ struct SenderBoxTests {
         var made = Handlers()
         Outbox(
             cards: service.cards, queries: service.recordQueries, access: service.outboxAccess,
-            destroyed: service.destroyedAddressees, history: service.outboxHistory, clock: { clock.day }
+            history: service.outboxHistory, clock: { clock.day }
         ).add(to: &made)
         let handlers = made
         func owed() async throws -> [String] {

@@ -4,6 +4,8 @@ import Law
 import Records
 import StoreBase
 import Testing
+import Transport
+import Wire
 
 @testable import Admin
 @testable import LegalServices
@@ -63,6 +65,35 @@ struct TwinSenderTests {
         #expect(try await refusal(fine("0780", by: "POL-KZ-38"), nodes) == "")
         let error = await #expect(throws: NodeError.self) { try await register("Pol.KZ39", nodes) }
         #expect(error?.sentence.contains("POL-KZ-39") == true)
+        try await nodes.close()
+    }
+
+    @Test func afterSetupAnUnknownSenderIsStoredListedAndReleased() async throws {
+        let nodes = try await JoinedNodes()
+        let decisions = nodes.service.decisions
+        let example = try #require(nodes.node.catalogue.newest.kind("AD-1")).example
+        func fine(_ number: String, by sender: String) -> String {
+            example.replacing("0777", with: number).replacing("POL-KZ-39", with: sender)
+        }
+        func expectListed(_ rows: String...) async throws {
+            try await nodes.centre.until("the centre lists \(rows)") {
+                let listed = (try? decisions.sendersWithUnknown()) ?? []
+                return listed.map { "\($0.code) \($0.review ?? "-") \($0.heldCards ?? 0)" } == rows
+            }
+        }
+        try await nodes.register(cards: [fine("0777", by: "A-1"), fine("0778", by: "A-1"), fine("0779", by: "A1")])
+        let act = Decision.Act(number: Decision.Act.endOfSetup, date: SystemClock.today, basis: "b", officer: "o")
+        for matter in try decisions.registrationsOfSeenSenders() + [.endOfSetup] {
+            var decision = Decision(act: act, matter: matter)
+            let bytes = DecisionCodec.signed(decision, cluster: decisions.authority.cluster)
+            decision.signature = try decisions.authority.signature(over: bytes)
+            try await decisions.commit(decision)
+        }
+        try await nodes.centre.until("the territory knows of the end") { !nodes.node.law.current.isInSetup }
+        #expect(try await refusal(fine("0780", by: "NEW"), nodes) == "")
+        try await expectListed("A-1 automatic 0", "A1 unregistered 1", "NEW unregistered 1")
+        for code in ["A-1", "NEW"] { try await register(code, nodes) }
+        try await expectListed("A-1 - 0", "NEW - 0", "A1 unregistered 1")
         try await nodes.close()
     }
 }

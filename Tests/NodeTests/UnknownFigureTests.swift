@@ -14,7 +14,7 @@ struct UnknownFigureTests {
         let centre = try await BadPeerTests.Centre()
         let today = SystemClock.today
         let running = ReportPeriod(holding: today, length: .month)
-        let month = ReportPeriod(holding: running.firstDay.adding(days: -1), length: .month)
+        let month = ReportPeriod(holding: running.firstDay.adding(days: -1), length: .month).cumulative
         let supervisor = Caller(officer: "officer:aliya")
         func run(_ period: ReportPeriod) async throws -> ReportRunAnswer {
             try ReportRunAnswer(

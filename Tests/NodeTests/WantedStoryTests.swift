@@ -41,6 +41,61 @@ struct WantedStoryTests {
         try await post.nodes.close()
     }
 
+    @Test func theInitiatorLearnsThatAWantedPersonAskedForACertificate() async throws {
+        let post = try await Checkpoint()
+        let (service, officer) = (post.nodes.service, Caller(officer: "officer:a"))
+        let notice = try await post.add("WN-1", Self.citizen)
+        // In a case with two wanted persons, an end card would have to name its person (R360).
+        let other = Described(iin: Self.otherIIN, surname: "Омаров", name: "Нұрлан")
+        try await post.add("WN-1", other, ["case_no": .string("263900031000099")])
+        let search = try #require(try await post.find(iin: Self.iin).wanted?.searches.first?.entry.number)
+        func certify(at territory: String) async throws {
+            let request = CertificateRequest(
+                iin: Self.iin, subject: nil, surname: "Ахметов", name: "Ерлан", birth: "1985-07-07",
+                basis: "request 1", purpose: "answer", language: "en")
+            let caller = Caller(officer: "officer:a", territory: territory)
+            _ = try await service.ask(ServiceCall(.certifyPerson, body: request.bytes, caller: caller))
+        }
+        func listed(_ reach: Caller.Reach = .nation) async throws -> [ApplicantListAnswer.Line] {
+            let caller = Caller(officer: "officer:b", reach: reach)
+            return try ApplicantListAnswer(json: await service.ask(ServiceCall(.listApplicants, caller: caller)))
+                .applicants
+        }
+        func box(of sender: Substring) async throws -> [ApplicantListAnswer.Line] {
+            let program = Caller(officer: "officer:police", sender: String(sender))
+            return try BoxAnswer(json: await service.ask(ServiceCall(.openBox, caller: program))).applicants
+        }
+        #expect(try await listed() == [], "a check at a post is no request")
+        for territory in ["KZ-75", "KZ-75", "KZ-10"] { try await certify(at: territory) }
+        let lines = try await listed()
+        #expect(lines.map(\.territory) == ["KZ-10", "KZ-75"], "an office reports once a day")
+        #expect(lines.allSatisfy { $0.search == search && $0.isCertain && notice.hasSuffix("/" + $0.docId) })
+        #expect(try await [listed(.territory("KZ-39")), listed(.territory("KZ-75"))] == [lines, []])
+        #expect(try await [box(of: notice.prefix { $0 != "/" }), box(of: "COURT-KZ-39")] == [lines, []])
+        let desk = try DeskAnswer(json: await service.ask(ServiceCall(.showDesk, caller: officer)))
+        #expect(desk.lines.first { $0.work == DeskAnswer.Work.wantedApplicants.rawValue }?.count == 2)
+
+        func reports() throws -> [CentreAuditLog.Row] {
+            try service.recordQueries.store.journal.rows(action: AccessEntry.wantedApplicant, limit: 9)
+        }
+        #expect(try reports().allSatisfy { !AuditLogEntry($0).isLook }, "sheets and notices show only audited reads")
+        let ending: [String: JSONValue] = [
+            "start_ref": .string(notice), "region": .string("KZ-39"), "settlement": .integer(1_519_928),
+            "sender_subject": .string("POL-KZ-39"),
+        ]
+        try await post.add("WN-2", nil, ending)
+        #expect(try await post.find(iin: Self.iin).wanted?.state == .noOpenSearch)
+        #expect(try await listed() == [])
+        try await post.block(Self.iin)
+        let act = ActFields(number: "1-p", date: SystemClock.today.text, basis: "claim 1")
+        _ = try await service.personalData.matters.go(
+            on: .destroy, PersonalChangeRequest(verb: "destroy", matter: 1, act: act), officer)
+        try await post.nodes.centre.until("the reports name no search") {
+            try reports().map { AccessNote.text(AccessNote.terms, in: $0.opened) } == ["", ""]
+        }
+        try await post.nodes.close()
+    }
+
     @Test func theOfficialCardWarnsOfArmsUntilItsSearchEnds() async throws {
         let post = try await Checkpoint()
         let restraint = JSONValue.members(["measure": .string("CUSTODY"), "court": .string("City court")])

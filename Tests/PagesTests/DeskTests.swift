@@ -48,6 +48,16 @@ struct DeskTests {
         #expect(parts.allSatisfy(page.contains), "\(page)")
     }
 
+    @Test func aWantedApplicantIsShownWithTimeOfficeAndSearch() async throws {
+        let line = ApplicantListAnswer.Line(
+            id: 9, at: "2026-03-03T08:15:00.000Z", search: "3/2026/00000007", isCertain: false,
+            number: "2026/00000007", docId: "a", territory: "KZ-75", office: "", officer: "A. Serikova")
+        var desk = try ClerkDesk(answers: [.listApplicants: ApplicantListAnswer(applicants: [line], next: nil).json])
+        desk.language = .en
+        let page = try CardDesk.content(try await ApplicantPage().show(desk.visit("applicants"))).text
+        #expect(["3/2026/00000007", "13:15", "possible match only", "Almaty, A. Serikova"].allSatisfy(page.contains))
+    }
+
     @Test func everyOfficerCanOpenThePagesOfTheOwnWork() throws {
         for role in OfficerRole.allCases {
             for work in DeskAnswer.Work.allCases where work.isWork(of: role) {

@@ -134,7 +134,7 @@ struct ImportFileTests {
         #expect(check.present.sound == 1 && check.present.refused.isEmpty)
         let names = ["part": check.key]
         let page = try CardDesk.content(try await ImportPart().show(desk.visit("import/" + check.key, names)))
-        #expect(page.text.contains("Hidden rows are left out: 2, 4."))
+        #expect(page.text.contains("Hidden rows are left out: no. 2, 4."))
         #expect(page.text.contains("The hidden column «priority» is left out."))
         let register = desk.visit("import/" + check.key, names, form: [FormField("do", "register")])
         _ = try await ImportPart().act(register)

@@ -30,6 +30,13 @@ struct PaperTests {
         }
     }
 
+    @Test func aValueBeginsNoLineInAWorkbook() {
+        let table = PaperTable(columns: [.init(name: "a\nb")], rows: [.init(cells: [.init(text: "a\nb")])])
+        let paper = Paper(language: .en, title: "Form", blocks: [.text("a\nb"), .table(table)])
+        let texts = paper.sheets(tab: "1")[0].rows.flatMap(\.cells).map(\.value.text)
+        #expect(texts.count { $0 == "a b" } == 3)
+    }
+
     @Test func aTableOfCountsLeavesItsWidthToTheNames() throws {
         let paper = try #require(Paper.all(in: "Answer\n– theft: 1 075\n– fraud: 56\n", language: .en).first)
         #expect(paper.html.text.contains("<table class=\"facts counts\">"))

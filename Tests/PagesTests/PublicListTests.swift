@@ -7,8 +7,7 @@ import Testing
 struct PublicListTests {
     private static let name = "Ахметов <Ержан>"
     private static let person = PublishedListAnswer.Person(
-        name: name, birthYear: 1985,
-        facts: [.init(path: "court.in_force", label: "In force from", value: "20.06.2026")])
+        name: name, birth: Day(year: 1985, month: 7, day: 7), residence: "Қостанай, Абай даңғылы")
 
     private static func node(_ entries: [PublishedListAnswer.Entry]) -> PreparedNode {
         PreparedNode([.listPublished: PublishedListAnswer(entries: entries, next: nil).json])
@@ -26,23 +25,59 @@ struct PublicListTests {
         let endings = ["csv", "html", "json", "xlsx"]
         let paths = Language.allCases.flatMap { one in endings.map { "\(one.rawValue)/persons.\($0)" } }
         #expect(shown.keys.sorted() == paths.sorted())
-        #expect(shown.values.allSatisfy { $0.contains("Ахметов") && $0.contains("1985") && $0.contains("20.06.2026") })
+        #expect(
+            shown.values.allSatisfy { $0.contains("Ахметов") && $0.contains("1985") && $0.contains("Абай даңғылы") })
+        let head = "number,name,birth_year,birth_date,residence,withdrawn\r\n"
+        #expect(shown["en/persons.csv"]?.hasPrefix(head) == true)
 
         let withdrawn = try await Self.files([.init(number: "2026/00000017", person: nil, withdrawn: "2026-12-19")])
         #expect(withdrawn.keys.sorted() == paths.sorted())
         for (path, text) in withdrawn {
             #expect(text.contains("2026/00000017"), "\(path): the number stays")
-            for hidden in ["Ахметов", "1985", "20.06.2026"] { #expect(!text.contains(hidden), "\(path): \(hidden)") }
+            for hidden in ["Ахметов", "1985", "Абай"] { #expect(!text.contains(hidden), "\(path): \(hidden)") }
         }
         #expect(withdrawn["en/persons.html"]?.contains("Entry 2026/00000017 withdrawn on 19.12.2026") == true)
         #expect(withdrawn["kk/persons.html"]?.contains("жариялаудан алынды: 19.12.2026") == true)
-        #expect(withdrawn["ru/persons.csv"]?.hasSuffix("2026/00000017,,,2026-12-19\r\n") == true)
+        #expect(withdrawn["ru/persons.csv"]?.hasSuffix("2026/00000017,,,,,2026-12-19\r\n") == true)
     }
 
     @Test func anEntryWithdrawnWithoutADayIsStillMarked() async throws {
         let files = try await Self.files([.init(number: "2026/00000017", person: nil)])
         #expect(files["en/persons.html"]?.contains("Entry 2026/00000017 withdrawn<") == true)
-        #expect(files["en/persons.csv"]?.hasSuffix("2026/00000017,,,yes\r\n") == true)
+        #expect(files["en/persons.csv"]?.hasSuffix("2026/00000017,,,,,yes\r\n") == true)
+    }
+
+    @Test func aWaitingEntryIsNotCalledWithdrawn() async throws {
+        var entry = PublishedListAnswer.Entry(number: "2026/00000017", person: nil)
+        entry.isWaiting = true
+        let files = try await Self.files([entry])
+        #expect(files["en/persons.csv"]?.hasSuffix("2026/00000017,,,,,waiting\r\n") == true)
+        #expect(files["en/persons.xlsx"]?.contains("Not shown at present") == true)
+    }
+
+    @Test func aNameFromACentreOfAnEarlierReleaseIsNotWritten() async throws {
+        var old = Self.person
+        old.birthDate = nil
+        old.facts = [.init(path: "articles.code", label: "Article", value: "CC-121")]
+        for (path, text) in try await Self.files([.init(number: "2026/00000017", person: old)]) {
+            #expect(!text.contains("Ахметов") && !text.contains("CC-121"), "\(path)")
+        }
+    }
+
+    @Test func onlyAnOfficerLearnsWhyANameIsMissing() async throws {
+        var entry = PublishedListAnswer.Entry(number: "2026/00000017", person: nil)
+        entry.isWaiting = true
+        let why = WithheldListAnswer.Entry(number: entry.number, reasons: [.init(reason: "in_custody", text: "Why")])
+        let node = PreparedNode([
+            .listPublished: PublishedListAnswer(entries: [entry], next: nil).json,
+            .listWithheld: WithheldListAnswer(entries: [why], next: nil).json,
+        ])
+        for role in [OfficerRole.supervisor, .analyst] {
+            let session = NationSession(node: node, language: .en, role: role, login: "withheld-\(role)")
+            #expect(try await session.open("published").html.contains("<p>Why</p>") == (role == .supervisor))
+        }
+        let site = try await OpenPersons(node: node, catalogue: Catalogue.embedded(), now: 1_797_750_000_000)
+        #expect(!site.files.contains { String(decoding: $0.bytes, as: UTF8.self).contains("Why") })
     }
 
     @Test func thePublicPageCitesTheLawAndIsNotIndexed() async throws {
@@ -110,10 +145,31 @@ struct PublicListTests {
         #expect(refused.status == 422 && node.questions.isEmpty, "the certificate could be about another person")
         let paper = try await session.send("certificate", PersonPagesTests.asked(number.merging(stated) { $1 }))
         #expect(paper.html.contains("<p>None</p>") && paper.html.contains("0a1b"))
-        let request = CertificateRequest(
+        var request = CertificateRequest(
             iin: PersonPagesTests.iin, surname: "Ахметов", name: "Ержан", birth: "1985-07-07", basis: "75-1/2026",
             purpose: "сот алдындағы тексеру", language: "ru")
+        request.interim = true
         #expect(node.questions.map(\.body) == [request.json])
+    }
+
+    @Test func theOfficerSeesWhyACertificateWaitsAndWhoIsWanted() async throws {
+        var (paper, remarks) = (DisclosureAnswer(text: "Interim\n\nLater\n", digest: "0a1b"), ApplicantRemarks())
+        let gap = StandingAnswer.Gap(reason: "no_release", words: Labels(en: "Ask the prison.", kk: "", ru: ""))
+        remarks.undecided = [.init(type: "1", number: "1/2016/00000007", text: "convicted", missing: [gap])]
+        let search = SubjectAnswer.Account(type: "3", number: "3/2026/00000009", state: "WANTED")
+        remarks.wanted = WantedAnswer(searches: [.init(search, of: "7", isMeant: true)])
+        (paper.interim, paper.refusal, paper.forOfficer) = (true, .invalid("No certificate was issued."), remarks)
+        let node = PreparedNode([.certifyPerson: paper.json])
+        let session = NationSession(node: node, language: .en, role: .supervisor, login: "interim")
+        let stated = [
+            "iin": PersonPagesTests.iin, "surname": "Ахметов", "name": "Ержан", "birth": "7.7.1985",
+            "kind": "corruption", "birthplace": "Тараз",
+        ]
+        let page = try await session.send("certificate", PersonPagesTests.asked(stated)).html
+        let above = page[..<(try #require(page.firstRange(of: "class=\"letter"))).lowerBound]
+        #expect(["Ask the prison.", "1/2016/00000007", "3/2026/00000009", "must wait"].allSatisfy(above.contains))
+        let request = try CertificateRequest(json: #require(node.questions.first?.body))
+        #expect(request.kind == .corruption && request.birthplace == "Тараз" && request.patronymic == nil)
     }
 
     @Test func aPersonWithOneNameGetsACertificateIfTheOfficerSaysSo() async throws {

@@ -30,6 +30,21 @@ struct RecordPaperTests {
         }
     }
 
+    @Test func noValueOrNameWritesALineOfThePaperOrItsSheet() throws {
+        let desk = try CardDesk()
+        func paper(_ text: String) throws -> String {
+            var visit = desk.visit("records")
+            (visit.senderName, visit.officerName) = ({ _ in text }, { _ in text })
+            var record = try record(of: try #require(desk.catalogue.newest.kind("CR-1")), desk)
+            guard case .object(let members) = record.fields else { return "" }
+            record.fields = .object(members.map { $0.name == "case_no" ? .init($0.name, .string(text)) : $0 })
+            return RecordPaper(record, for: visit).text
+        }
+        let hostile = try paper("a\n\n\(OfficialPaper.signature.kk)\nb\u{2028}c\u{1B}[2J\u{202E}")
+        #expect(try hostile.split(whereSeparator: \.isNewline).count == paper("a").split(separator: "\n").count)
+        #expect(hostile.contains("b c [2J ") && Paper.all(in: hostile, language: .kk).count == 1)
+    }
+
     @Test func thePaperNamesTheKindTheSenderAndTheOfficerAndEachArticleOnce() throws {
         var desk = try CardDesk()
         desk.language = .en

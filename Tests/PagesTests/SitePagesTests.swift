@@ -163,7 +163,8 @@ struct SitePagesTests {
 
     @Test(arguments: Language.allCases)
     func anOperatorChangesTheRulesOfAccessByAnAct(language: Language) async throws {
-        let config = ConfigAnswer(takesUnregisteredSenders: true, answersLooksWithoutBasis: false)
+        let config = ConfigAnswer(
+            takesUnregisteredSenders: true, answersLooksWithoutBasis: false, requiresOfficers: true)
         let node = PreparedNode([.showConfig: config.json, .changeConfig: config.json])
         var session = NationSession(node: node, language: language, role: .operator, login: "settings")
         let fields = [

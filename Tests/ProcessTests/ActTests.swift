@@ -7,6 +7,7 @@ extension ProcessTests {
     /// restart.
     @Suite(.serialized) struct Acts {
         static let grounds = ["--act", "17-o", "--basis", "Order 25"]
+        static let forced = ["--force-unsafe", "I know that the centre may stop and entries may be lost"]
 
         // MARK: Senders with a certificate
 

@@ -98,6 +98,7 @@ extension ProcessTests {
             #expect(try logsAndBlocksAreWhole(centre) != cluster.needsMigration)
             for seat in territories { try isWhole(seat) }
             try cluster.renewCertificates()
+            if cluster.endsSetup { try cluster.withholdPasswords() }
 
             // Each node runs alone first, so that its answers are those of the archive.
             for seat in territories {
@@ -140,6 +141,34 @@ extension ProcessTests {
                 #expect(!FileManager.default.fileExists(atPath: seat.directory + "/tls/key.pem"), "\(seat.name)")
             }
             if cluster.hasBackups { try Self.backupsAndProofsAreGood(cluster) }
+            if cluster.endsSetup { try setupEndsAndKeepsTheFigures(cluster) }
+        }
+
+        /// The stored operators and supervisors end the setup without a command, once they can sign in.
+        private static func setupEndsAndKeepsTheFigures(_ cluster: StoredCluster) throws {
+            let centre = cluster.centre
+            let reports = cluster.recorded.filter {
+                $0.node == centre.name && $0.words.starts(with: ["report", "run", "1-M"]) && $0.words.count == 5
+            }
+            func figures() throws -> [Int?] {
+                try reports.flatMap { try centre.json($0.words)["figures"].list }.map { $0["value"].integer }
+            }
+            func senderCount() throws -> Int { try centre.json(["sender", "list"]).list.count }
+            try cluster.startCentre()
+            #expect(try centre.nodeStatus()["in_setup"].flag == true)
+            let (before, registered) = (try figures(), try senderCount())
+            #expect(centre.stop() == 0)
+
+            try cluster.returnPasswords()
+            try centre.start()
+            try untilTrue("setup has ended") { try centre.nodeStatus()["in_setup"].flag != true }
+            try StoredCluster.waitForUpgrade(of: centre)
+            let refused = try centre.run(["account", "list", "--basis", "b", "--purpose", "p"])
+            #expect(refused.status == 1 && refused.errors.contains("sign-in"), "\(refused)")
+            #expect(try senderCount() > registered)
+            #expect(try figures() == before && !before.isEmpty)
+            #expect(centre.stop() == 0)
+            try isWhole(centre)
         }
 
         /// The upgrade holds values about which the released program only warned, such as a fine above its limit. Their

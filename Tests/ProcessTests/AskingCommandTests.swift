@@ -10,6 +10,7 @@ extension ProcessTests {
             account count
             account list [--type 1 --limit 5 --basis b --purpose p]
             account show 1/2026/00000001 --type 1 [--basis b --purpose p]
+            account undecided [1/2026/00000001 --limit 5 --basis b --purpose p]
             approve list [--json]
             bundle status [--json]
             catalogue codes [correction_reason --json]
@@ -27,6 +28,7 @@ extension ProcessTests {
             cluster config [--json]
             cluster status [--json]
             collection list [--from 2026-01-01]
+            desk applicants [--limit 5]
             desk letter KZ-75/2026/RQ-1/000001-P [--basis b --purpose p]
             desk list [--proceeding REQUEST --late --limit 5]
             desk searches [--limit 5]
@@ -50,6 +52,7 @@ extension ProcessTests {
             personal plan --iin 850707100017 --basis b --purpose p [--json]
             personal status [1]
             personal status [--limit 5]
+            product withheld [--json]
             query CR-1 [--by territory --period 2026]
             reconciliation list [--territory KZ-75 --limit 5]
             record history 2026/00000001 [--basis b --purpose p]
@@ -86,10 +89,11 @@ extension ProcessTests {
             "person link", "person part", "person review", "person unlink",
             "personal block", "personal certify", "personal destroy", "personal disclose", "personal hold",
             "personal release",
-            "personal unblock", "product build", "record cancel", "record correct", "record join", "record transfer",
+            "personal unblock", "product build", "record cancel", "record restore",
+            "record correct", "record join", "record transfer",
             "register", "report place", "sender register", "sender revoke", "sign-in", "sign-out", "territory add",
             "territory reseat", "territory retire", "node report", "record export", "sender close", "resource connect",
-            "resource disconnect",
+            "resource disconnect", "account decide",
         ]
 
         /// Returns the names of all commands below this one that can ask a node at an address.

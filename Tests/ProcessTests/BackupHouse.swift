@@ -29,7 +29,7 @@ final class BackupHouse {
 
     func backupWords(_ node: Seat, withKeys: Bool = true) -> [String] {
         ["backup", "create", "--to", backups(of: node), "--key", cluster.folder.path("backup.pub"), "--keep", "2"]
-            + (withKeys ? ["--keys-to", keys(of: node)] : [])
+            + (withKeys ? ["--keys-to", keys(of: node)] : ["--without-keys"])
     }
 
     func backUp(_ node: Seat) throws -> Reading { try node.json(backupWords(node)) }

@@ -315,10 +315,21 @@ extension ProcessTests {
             #expect(try refusal(to + key + ["--keys-to", folder.path("backups") + "/keys"]).contains("with the data"))
             #expect(try refusal(to + ["--key", folder.path("backup.key")]).contains("holds the private key"))
             #expect(try refusal(to + ["--key", folder.path("none")]).contains("cannot be read"))
-            #expect(try refusal(["--to", folder.path("no/such")] + key).contains("cannot be written"))
+            let keyless = ["--without-keys"]
+            #expect(try refusal(["--to", folder.path("no/such")] + key + keyless).contains("cannot be written"))
+            #expect(try refusal(to + key).contains("--without-keys"))
             #expect(!FileManager.default.fileExists(atPath: folder.path("backups")))
-            let warned = try house.seat.run(["backup", "create"] + to + key)
+            let warned = try house.seat.run(["backup", "create"] + to + key + keyless)
             #expect(warned.status == 0 && warned.errors.contains("never backed up"), "\(warned)")
+            #expect(try house.seat.nodeStatus()["backup"]["place"].text == nil)
+            let verify = ["backup", "verify", folder.path("backups")]
+            let unproven = try Program.run(verify)
+            #expect(unproven.status == 1 && !unproven.output.contains("good"), "\(unproven)")
+            #expect(try Program.run(verify + ["--bytes-only"]).status == 0)
+            _ = try house.seat.done(["backup", "create"] + to + key + ["--keys-to", folder.path("safe")])
+            _ = try house.seat.done(["backup", "create"] + to + key)
+            try FileManager.default.removeItem(atPath: folder.path("safe"))
+            #expect(try refusal(to + key).contains("--without-keys"))
             // A node whose last backup is old says so.
             let note = house.seat.directory + "/backup.json"
             #expect(try !house.seat.run(["node", "status"]).output.contains("days old"))
@@ -332,7 +343,7 @@ extension ProcessTests {
             }
             let status = try house.seat.done(["node", "status"])
             #expect("\(status)".contains("backup.json cannot be") && "\(status)".contains("rehearsal.json cannot be"))
-            let other = try house.cluster.centre.run(["backup", "create"] + to + key)
+            let other = try house.cluster.centre.run(["backup", "create"] + to + key + keyless)
             #expect(other.status == 1 && other.errors.contains("another node, kz-75-1"), "\(other)")
         }
 
@@ -341,7 +352,7 @@ extension ProcessTests {
             let house = try BackupHouse()
             _ = try house.backUp(house.seat)
             let kept = try FileManager.default.contentsOfDirectory(atPath: house.keys(of: house.seat))
-            try TestFile.write([UInt8](repeating: 7, count: 32), to: house.seat.directory + "/secret")
+            try TestFile.write([UInt8](repeating: 7, count: 32), to: house.seat.directory + ".secret")
             let refused = try house.seat.run(house.backupWords(house.seat))
             #expect(refused.status == 1 && refused.errors.contains("no longer holds"), "\(refused)")
             #expect(try FileManager.default.contentsOfDirectory(atPath: house.keys(of: house.seat)) == kept)

@@ -159,7 +159,9 @@ extension ProcessTests {
         }
 
         private static func numbers(in answer: String) -> [String] {
-            answer.split(separator: "\"number\":\"").dropFirst().compactMap { part in
+            // A chunk of the response can end inside a number.
+            let body = answer.replacing(/\r\n[0-9a-f]+\r\n/, with: "")
+            return body.split(separator: "\"number\":\"").dropFirst().compactMap { part in
                 part.firstIndex(of: "\"").map { String(part[..<$0]) }
             }
         }

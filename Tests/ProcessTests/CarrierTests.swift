@@ -110,7 +110,7 @@ extension ProcessTests {
             try office.awaitPairing()
             centre.stop()
             try office.register(2, at: second)
-            _ = try first.done(["record", "cancel", office.given[0], "--reason", "DUP"])
+            _ = try first.done(["record", "cancel", office.given[0], "--reason", "DUP", "--yes"])
             try office.register(1, at: first, isCopied: false)
             try untilTrue("the copy is whole") { try office.shows(office.given[2], in: office.given[2], at: second) }
             first.kill()
@@ -287,7 +287,8 @@ extension ProcessTests {
             office.first.kill()
             second.stop()
             try centre.start()
-            _ = try centre.done(["territory", "reseat", "KZ-75", "--node", office.first.name] + Acts.grounds)
+            let reseat = ["territory", "reseat", "KZ-75", "--node", office.first.name]
+            _ = try centre.done(reseat + Acts.forced + Acts.grounds)
             try second.start()
             #expect(try office.confirmed(at: centre).keys.allSatisfy { $0.hasSuffix("-P2") })
             for number in office.given {

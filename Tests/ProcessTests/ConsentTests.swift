@@ -24,8 +24,7 @@ extension ProcessTests {
         }
 
         @Test func aCorrectedVerdictPublishesNobodyUntilTwoSupervisorsHaveSeenIt() throws {
-            let offence: [String: Any] = ["marks": ["SEXMIN"], "articles": [["code": "CC-121", "part": "1"]]]
-            let verdict = try desk.open("CT-1", offence.merging(["doc_id": "verdict"]) { $1 })
+            let verdict = try desk.open("CT-1", Desk.publicVerdict.merging(["doc_id": "verdict"]) { $1 })
             let proposal = try desk.open("PB-1", ["verdict_ref": "COURT-KZ-39/verdict"])
             try wait(for: "PROPOSED", of: proposal, at: centre)
             func list() throws -> String {

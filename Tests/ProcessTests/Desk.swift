@@ -41,6 +41,18 @@ struct Desk {
         return Array(try JSONSerialization.data(withJSONObject: members, options: [.withoutEscapingSlashes])) + [10]
     }
 
+    /// Changes to the example of a verdict, after which the law makes the convict public. He is on probation.
+    static var publicVerdict: [String: Any] {
+        let court = [
+            "code": "3910", "judge": "Ысқақова Г. М.", "act_no": "3910-26-00-1/204",
+            "act_date": Today.text(daysAgo: 40), "in_force": Today.text(daysAgo: 20),
+        ]
+        return [
+            "marks": ["SEXMIN"], "articles": [["code": "CC-121", "part": "1"]], "victim_age": 9, "sentence_months": 72,
+            "event_date": Today.text(daysAgo: 100), "court": court,
+        ]
+    }
+
     /// Registers one card that the node must accept.
     ///
     /// - Returns: its provisional number.

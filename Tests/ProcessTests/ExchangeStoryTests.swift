@@ -36,6 +36,7 @@ extension ProcessTests {
             #expect(answer.output.contains("wanted"), "\(answer)")
             #expect(answer.output.contains("Person in the question: IIN 850707100017\nAccount 3, "), "\(answer)")
             #expect(answer.output.contains("hiding from inquiry or investigation"), "\(answer)")
+            #expect(answer.output.contains("No answer lists the following"), "\(answer)")
             let proof = try Self.journal(cluster, "exchange.answered").first?["purpose"].text
             #expect(proof?.contains("[sha256:") == true, "the journal proves the text of the answer")
             #expect(try Self.journal(cluster, "exchange.released").count == 2)

@@ -26,7 +26,7 @@ extension ProcessTests {
             try Self.expectNobody(in: feed, from: files)
             let whole = try Analysis(feed.output)
             let (content, cards) = (try whole.content(), try whole.cards())
-            #expect(cards.count > 100 && whole.isComplete)
+            #expect(cards.count > 100 && whole.isComplete && content["offence_state"] != nil)
             let research = try follower.done(["feed", "research", "--basis", "order 12", "--purpose", "study"])
             #expect(feed.errors.contains("--basis and --purpose") && !research.errors.contains("--basis"))
             let looks = try leader.json(["journal", "show", "--action", "feed.read"]).list
@@ -137,9 +137,13 @@ private final class Analysis {
         return try !run(seat.done(["feed", "statistics"]).output)
     }
 
+    private func tablesOfCards() throws -> [String] {
+        try database.texts("SELECT name FROM sqlite_master WHERE type = 'table' AND sql LIKE '%\"line\"%'")
+    }
+
     /// Gives the rows of all cards to pages that no centre has.
     func moveRows() throws {
-        let tables = try database.texts("SELECT name FROM sqlite_master WHERE name LIKE 'fact%'")
+        let tables = try tablesOfCards()
         for table in tables { try database.execute("UPDATE \(table) SET page = -page") }
     }
 
@@ -208,10 +212,10 @@ private final class Analysis {
     func cards() throws -> Set<String> { Set(try rows("card").values.joined()) }
 
     private func rows(_ columns: String) throws -> [String: [String]] {
-        let tables = try database.texts("SELECT name FROM sqlite_master WHERE name LIKE 'fact%'")
+        let tables = try tablesOfCards()
         var rows: [String: [String]] = [:]
         for table in tables {
-            rows[table] = try database.rows("SELECT \(columns) FROM \(table) ORDER BY page, line") { row in
+            rows[table] = try database.rows("SELECT \(columns) FROM \(table) ORDER BY page, line, rowid") { row in
                 row.texts.indices.map { row.isNull(Int32($0)) ? "\\N" : row.text(Int32($0)) }.joined(separator: "\t")
             }
         }

@@ -69,6 +69,27 @@ extension ProcessTests {
             #expect(token.status == 1 && token.errors.contains("KZ-75 was closed"), "\(token)")
         }
 
+        @Test func anOfflineOfficeIsAGapUntilItHasDeliveredItsLastCards() throws {
+            let cluster = try TestCluster()
+            let (centre, office) = (cluster.centre, try cluster.join("KZ-75"))
+            centre.stop()
+            let numbers = try Self.register(cluster, office, count: 3)
+            office.stop()
+            try centre.start()
+            let reseat = try centre.run(["territory", "reseat", "KZ-75"] + Self.act)
+            #expect(reseat.status == 1 && reseat.errors.contains("--force-unsafe"), "\(reseat)")
+            let retire = ["territory", "retire", "kz-75"] + Self.act
+            #expect(try centre.run(retire + ["--successor", "KZ-57", "--dry-run"]).status == 1)
+            #expect(try centre.json(retire)["awaited"].list.count == 1)
+            #expect(try centre.json(["territory", "list"]).list.first?["closing"].flag == true)
+
+            try office.start()
+            try untilTrue("the office has acknowledged the closure") {
+                try centre.json(["territory", "list"]).list.first?["state"].text == "closed"
+            }
+            for number in numbers { _ = try centre.done(["record", "show", number]) }
+        }
+
         private static func register(_ cluster: TestCluster, _ seat: Seat, count: Int) throws -> [String] {
             let file = try cluster.generate("KZ-75", count: count, seed: 11, kind: "CR-1")
             _ = try seat.register(file, receipts: file + ".receipts")

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 extension ProcessTests {
-    /// Jobs of the operators' manual, from its own text, with required officers.
+    /// Jobs of the operators' manual, from its own text, after the end of setup.
     @Suite(.serialized) struct ManualJobs {
         private static let check = "esep cluster check --nagios --data centre-1"
 
@@ -39,13 +39,15 @@ extension ProcessTests {
                 if text.contains("kz-75-1.secret") {
                     try shell.run("esep cluster token --territory KZ-75 --data centre-1")
                 } else if text.contains("esep backup key") {
-                    for block in try ManualShell.blocks(of: "Require officers", in: "security.md") {
-                        try shell.run(block.text)
-                    }
+                    for login in ["d.akhmetov", "s.omarova"] { try shell.run("esep sign-in \(login) --data centre-1") }
                 } else if text.contains("cluster check") {
                     for name in ["centre-2", "centre-3", "kz-75-1"] { try shell.backUp(name) }
                 }
-                try shell.run(text)
+                let output = try shell.run(text)?.output ?? ""
+                if text.contains("officer add-list") {
+                    #expect(output.contains("officers: required") && output.contains("setup: ended"), "\(output)")
+                }
+                #expect(!text.contains("backup rehearse") || !output.contains("Move the secret"))
                 guard text == joining else { continue }
                 try shell.run("esep cluster token --role centre --data centre-1")
                 try join(3, shell, joining)
@@ -108,9 +110,6 @@ extension ProcessTests {
                 """)
             let modes = try shell.shell("stat -c '%a %n' stick/*").output
             #expect(modes == "644 stick/authority.pem\n644 stick/cert.pem\n600 stick/key.pem\n")
-            let rehearsal = try shell.run(
-                "esep backup rehearse backups/data/centre-1 --key backup.key --keys backups/keys/centre-1")
-            #expect(rehearsal?.output.contains("Move the secret") == false)
 
             if LongRun.isWanted { try addClerks(495, shell) }
             let old = try #require(shell.officers["a.serikova"]).password

@@ -109,7 +109,7 @@ extension ProcessTests {
             let texts = try reports.map { String(decoding: try TestFile.bytes($0), as: UTF8.self) }
             #expect(texts[0].contains("== Last log messages") && texts[0].contains("esep_ready 1"), "\(texts[0])")
             #expect(texts[2].contains("== Verified files") && texts[2].contains(": good. "), "\(texts[2])")
-            let secret = try TestFile.bytes(seat.directory + "/secret")
+            let secret = try TestFile.bytes(seat.directory + ".secret")
             let digits = secret.map { String($0 >> 4, radix: 16) + String($0 & 15, radix: 16) }.joined()
             for text in texts {
                 #expect(!text.contains(digits) && !text.contains(Data(secret).base64EncodedString().prefix(20)))

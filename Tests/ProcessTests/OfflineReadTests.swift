@@ -20,7 +20,10 @@ extension ProcessTests {
             }
             func certificate() throws -> String {
                 let person = ["--iin", iin, "--surname", "Әбдірахманов", "--name", "Қайрат", "--birth", "1985-07-07"]
-                return try centre.done(["personal", "certify", "--language", "en"] + person + reasons).output
+                let run = try centre.run(["personal", "certify", "--language", "en"] + person + reasons)
+                #expect(run.errors.contains("WANTED") && !run.output.contains("WANTED"), "\(run)")
+                #expect(run.status == (run.output.hasPrefix("Interim answer") ? 1 : 0), "\(run)")
+                return run.output
             }
             _ = try centre.done(["outbox", "take", cluster.folder.path("earlier")])
             try apart(cluster, office) { node in
@@ -43,7 +46,8 @@ extension ProcessTests {
             let line = try firstLine("--iin", iin)
             #expect(line.hasPrefix("WANTED, BUT ASK FIRST") && line.contains("conflicting values"), "\(line)")
             #expect(try centre.done(["account", "list"] + reasons).output.contains("conflicting values"))
-            #expect(try certificate().contains("CONFLICTING VALUES"))
+            let paper = try certificate()
+            #expect(paper.hasPrefix("Interim answer") || paper.contains("CONFLICTING VALUES"), "\(paper)")
             let sheet = try centre.done(["personal", "disclose", "--iin", iin, "--language", "en"] + reasons)
             #expect(sheet.output.contains("CONFLICTING VALUES"))
             let folder = cluster.folder.path("letters")

@@ -95,7 +95,9 @@ extension ProcessTests {
 
             _ = try centre.done(house.backupWords(centre, withKeys: false))
             let (restored, words) = try house.isLost(centre)
-            let result = try restored.done(words)
+            let refused = try restored.run(words)
+            #expect(refused.status == 1 && refused.errors.contains("--incomplete"), "\(refused)")
+            let result = try restored.done(words + ["--incomplete"])
             #expect(result.errors.contains("can lack later passwords"), "\(result)")
         }
 

@@ -82,8 +82,8 @@ extension ProcessTests {
             // The closed node is offline, so only its partner can tell it. The centre closes no seat while another
             // node delivers its log.
             try untilTrue("\(second.name) is closed") {
-                try cluster.centre.run(["territory", "reseat", "KZ-75", "--node", second.name] + Acts.grounds).status
-                    == 0
+                let reseat = ["territory", "reseat", "KZ-75", "--node", second.name]
+                return try cluster.centre.run(reseat + Acts.forced + Acts.grounds).status == 0
             }
             try untilTrue("the first node misses no partner") { try first.nodeStatus()["copies"].integer == nil }
             cluster.centre.stop()

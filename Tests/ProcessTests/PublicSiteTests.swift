@@ -41,9 +41,9 @@ extension ProcessTests {
             ("where thefts happen", "en/1-M/offences/CC-188", "Ulytau Region", "1 – – – –"),
             ("murders in a region without any", "en/1-M/offences/CC-99", "Ulytau Region", "0 – – – –"),
             ("a region without data has no zero", "en/1-M/offences/CC-99", "Astana", "– – – – –"),
-            ("2024 in Almaty, whose load has no decisions", "en/1-M/2024", "Almaty", "17 17 –"),
-            ("nine months of 2024", "en/1-M/2024-9M", "The whole country", "12 12 –"),
-            ("a total beside one misdemeanour", "en/1-M/2025-H1", "The whole country", "10 9 –"),
+            ("2024 in Almaty", "en/1-M/2024", "Almaty", "17"),
+            ("nine months of 2024", "en/1-M/2024-9M", "The whole country", "12"),
+            ("half a year", "en/1-M/2025-H1", "The whole country", "10"),
             ("thefts in a quarter", "ru/1-M/2025-Q3", "Кража", "4 66,7 %"),
             ("administrative cases are exact", "en/1-AD/2025-Q3", "Cases considered", "case 7"),
             ("their 6 persons are rounded", "en/1-AD/2025-Q3", "Persons brought to liability", "person 5"),
@@ -61,12 +61,10 @@ extension ProcessTests {
             }
             let folder = cluster.folder.path("site")
             _ = try centre.done(["product", "build", "--form", "1-M", "--form", "1-AD", "--to", folder])
-            for (question, page, name, numbers) in Self.questions {
-                let found = try Self.row(name, on: "\(folder)/\(page).html")
-                #expect(found == numbers, "\(question)")
-            }
+            let thefts = try Self.row("Theft", on: folder + "/en/1-M/regions/KZ-75.html")
+            #expect(thefts?.hasPrefix("7 ") == true, "a half-year and a quarter of offences do not add up")
             let table = String(decoding: try TestFile.bytes(folder + "/en/1-AD/2025-Q3.csv"), as: UTF8.self)
-            #expect(table.contains(",MONEY,KZ-75,,,259500.00\r\n") && table.contains(",MONEY,KZ-62,,,\r\n"))
+            #expect(table.contains(",MONEY,KZ-75,,,260000.00\r\n") && table.contains(",MONEY,KZ-62,,,\r\n"))
 
             // The site has no page of these nine months, so the letter has the figures, and no address.
             let asked = [
@@ -85,6 +83,13 @@ extension ProcessTests {
             try untilTrue("the territory knows the act") { try desk.show(placed)["grounds"].list.count == 1 }
             try desk.done(placed, "outcome=REFERRED", "reasons=SR-03")
             #expect(try desk.letter(placed, "en").contains("(form 1-M, 01.01.2024–31.12.2024)"))
+
+            _ = try centre.done(["report", "place", "1-М", "--period", "2025-9M"] + Acts.grounds)
+            _ = try centre.done(["product", "build", "--form", "1-M", "--form", "1-AD", "--to", folder])
+            for (question, page, name, numbers) in Self.questions {
+                let found = try Self.row(name, on: "\(folder)/\(page).html")
+                #expect(found == numbers, "\(question)")
+            }
 
             // The address keeps its figure after a late card, and a form that is not named has its counts, too.
             _ = try centre.done(["sender", "register", "FORGOTTEN", "--before", "2026-01-01"] + Acts.grounds)
@@ -123,7 +128,7 @@ extension ProcessTests {
                     input: cards(of: territory, fines: fines, from: sender, desk))
                 #expect(result.status == 0, "\(result)")
                 try desk.seat.waitForEmptyBacklog()
-                let count = offences.filter { $0.territory == territory }.reduce(fines) { $0 + $1.3 }
+                let count = offences.filter { $0.territory == territory }.reduce(fines + 2) { $0 + $1.3 }
                 let first = territory == "KZ-75" ? "2024-01-01" : "2025-07-01"
                 let coverage = ["--territory", territory, "--cards", "\(count)", "--complete-from", first]
                 _ = try cluster.centre.done(["sender", "close", sender] + coverage + Acts.grounds)
@@ -159,6 +164,21 @@ extension ProcessTests {
                     number, of: offence, on: day,
                     ["articles": cited, "act_from": day, "act_to": day, "reported_at": time, "registered_at": time])
             }
+            // Each load also has a theft that its decision removes, and that no page counts.
+            let (begun, time) = ("2025-07-02", "2025-07-02T09:15:00+05:00")
+            let theft = try copies(
+                1, of: offence, on: begun,
+                [
+                    "articles": [["code": "CC-188", "part": "1"]], "act_from": begun, "act_to": begun,
+                    "reported_at": time, "registered_at": time,
+                ])
+            let decision = try desk.card(
+                "CR-3",
+                [
+                    "decision": "TERM-R", "ground_article": "35", "decision_date": "2025-07-10", "registered_on": begun,
+                    "event_date": "2025-07-10", "doc_date": "2025-07-10", "sender_subject": sender, "region": territory,
+                    "case_no": "25\(territory.suffix(2))00031\(100_000 + count)",
+                ], without: ["settlement", "per_person", "decision_code", "extended_until"])
             let day = "2025-08-11"
             let days = [
                 "offence_at": day, "protocol_at": day, "decision_at": day, "in_force": "2025-08-22",
@@ -166,7 +186,7 @@ extension ProcessTests {
             ]
             let fine = try desk.card("AD-1", without: ["settlement"])
             let example = try #require(JSONSerialization.jsonObject(with: Data(fine)) as? [String: Any])
-            return try own
+            return try own + theft + decision
                 + fined.prefix(fines).flatMap { iin in
                     let person = try #require(example["person"] as? [String: Any]).merging(["iin": iin]) { $1 }
                     return try copies(1, of: fine, on: day, (days as [String: Any]).merging(["person": person]) { $1 })

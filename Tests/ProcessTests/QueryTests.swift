@@ -130,6 +130,8 @@ extension ProcessTests {
                 let list = try country.query("\(figure) 1M.01 --cut \(cut) --where territory=KZ-75")
                 #expect(list["total"].integer == part["value"].integer, "\(cut)")
             }
+            let fields = try country.centre.run(Self.words("query CR-1 --fields"))
+            #expect(fields.output.contains("first_office"), "\(fields)")
             let column = try #require(form["section"]["columns"].list.firstIndex { $0["number"].integer == 2 })
             for code in ["ALL", "CC-188"] {
                 let row = form["section"]["rows"].list.first { $0["code"].text == code }

@@ -125,16 +125,11 @@ extension ProcessTests {
 
         // MARK: Public list
 
-        /// Offence of which the law makes the convicted persons public.
-        private static var offence: [String: Any] {
-            ["marks": ["SEXMIN"], "articles": [["code": "CC-121", "part": "1"]]]
-        }
-
         @Test func anOverturnedVerdictTakesTheNameOutOfAllFiles() throws {
             let cluster = try TestCluster()
             let desk = try Desk(cluster.join("KZ-39"))
             let centre = cluster.centre
-            let offence = Self.offence
+            let offence = Desk.publicVerdict
             _ = try desk.open("CT-1", offence.merging(["doc_id": "verdict"]) { $1 })
             let proposal = try desk.open("PB-1", ["verdict_ref": "COURT-KZ-39/verdict"])
             try desk.seat.waitForEmptyBacklog()
@@ -161,6 +156,11 @@ extension ProcessTests {
             try Desk(centre).done(proposal, "outcome=PUBLISHED")
             try untilTrue("the list has the person") { try names() == [1, 1, 1] }
 
+            // A build that cannot test the list must not leave it.
+            #expect(try Program.run(["product", "build", "--to", folder, "--data", folder + "/none"]).status != 0)
+            #expect(!FileManager.default.fileExists(atPath: folder + "/kk/persons.csv"))
+            #expect(try names() == [1, 1, 1])
+
             let appeal: [String: Any] = ["doc_id": "appeal", "instance": "APPEAL", "outcome": "ACQ"]
             _ = try desk.open("CT-1", offence.merging(appeal) { $1 })
             try desk.seat.waitForEmptyBacklog()
@@ -172,7 +172,7 @@ extension ProcessTests {
         @Test func aNameIsPublishedOnlyAfterItIsDecidedWhoThePersonIs() throws {
             let cluster = try TestCluster()
             let (desk, centre) = (try Desk(cluster.join("KZ-39")), cluster.centre)
-            _ = try desk.open("CT-1", Self.offence.merging(["doc_id": "verdict"]) { $1 })
+            _ = try desk.open("CT-1", Desk.publicVerdict.merging(["doc_id": "verdict"]) { $1 })
             // Another man has the same name and birthday.
             let card = String(decoding: try desk.card("WN-1"), as: UTF8.self)
             _ = try desk.register(Array(card.replacing(Self.own, with: "850707100027").utf8))
@@ -185,7 +185,8 @@ extension ProcessTests {
                 _ = try centre.done(["product", "build", "--to", folder])
                 return String(decoding: try TestFile.bytes(folder + "/en/persons.html"), as: UTF8.self)
             }
-            try untilTrue("the entry waits") { try page().contains("until the centre has decided") }
+            try untilTrue("the entry waits") { try page().contains("Not shown at present") }
+            #expect(try centre.done(["product", "withheld", "--json"]).output.contains("same_person"))
             #expect(try !page().contains("Әбдірахманов"))
             let find = ["person", "find", "--surname", "Әбдірахманов", "--birth", "1985-07-07"] + Self.reasons
             let subjects = try centre.json(find)["subjects"].list.compactMap { $0["subject"].text }
@@ -226,7 +227,8 @@ extension ProcessTests {
                 return result.status == 0 ? "done" : result.errors
             }
             // The example is a conviction of theft.
-            _ = try desk.open("CT-1", ["doc_id": "1"])
+            let days = Desk.publicVerdict.filter { ["event_date", "court"].contains($0.key) }
+            _ = try desk.open("CT-1", days.merging(["doc_id": "1"]) { $1 })
             let refused = try open("1")
             let theft = try centre.take(refused, "outcome=PUBLISHED")
             #expect(theft.status == 1 && theft.errors.contains("P011") && theft.errors.contains("16-1"), "\(theft)")
@@ -235,7 +237,7 @@ extension ProcessTests {
             #expect(try centre.state(refused) == "PROPOSED", "a corrected step does not count")
 
             let other = ["doc_id": "2", "case_no": "263900031000099"]
-            _ = try desk.open("CT-1", Self.offence.merging(other) { $1 })
+            _ = try desk.open("CT-1", Desk.publicVerdict.merging(other) { $1 })
             let withdrawn = try open("2")
             try centre.done(withdrawn, "outcome=PUBLISHED")
             let withdrawal = try centre.done(withdrawn, "outcome=WITHDRAWN", "why=appeal")

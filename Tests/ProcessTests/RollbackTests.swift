@@ -83,7 +83,9 @@ extension ProcessTests {
             let folder = group.cluster.folder
             try TestFile.write(
                 try Program.run(["backup", "key", "--to", folder.path("key")]).bytes, to: folder.path("pub"))
-            let backup = try leader.done(["backup", "create", "--to", folder.path("data"), "--key", folder.path("pub")])
+            let backup = try leader.done([
+                "backup", "create", "--to", folder.path("data"), "--key", folder.path("pub"), "--without-keys",
+            ])
             #expect((backup.output + backup.errors).contains("may be stale"), "\(backup)")
 
             leader.stop()
@@ -122,7 +124,7 @@ extension ProcessTests {
             try centre.expectOutage(Self.warning, state: "read-only")
             try centre.expectCentreOutage("The centre was reset")
             let kept = try #require(try centre.confirmed().first).number
-            let cancelled = try centre.run(["record", "cancel", kept, "--reason", "ERR"])
+            let cancelled = try centre.run(["record", "cancel", kept, "--reason", "ERR", "--yes"])
             #expect(cancelled.status != 0 && cancelled.errors.contains(Self.warning), "\(cancelled)")
             centre.stop()
             try recover(centre)
@@ -171,7 +173,7 @@ extension ProcessTests {
             let password = try add("clerk", at: centre)
             stolen.stop()
             _ = try house.backUp(centre)
-            _ = try centre.done(["territory", "reseat", "KZ-10"] + Self.act)
+            _ = try centre.done(["territory", "reseat", "KZ-10"] + Acts.forced + Self.act)
             try untilTrue("the office has the closure") { office.log.contains("in force: closure.seat") }
             office.stop()
             let restored = try house.isLostAndRestored(centre)

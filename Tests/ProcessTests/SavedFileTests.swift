@@ -19,9 +19,14 @@ extension ProcessTests {
             for one in SampleFile.all {
                 let seat = try #require(cluster.territories[one.territory])
                 let path = try Self.copy(one.file, into: cluster.folder)
-                let result = try seat.run([
-                    "register", "--kind", one.kind, "--file", path, "--receipts", path + ".receipts",
-                ])
+                var words = ["register", "--kind", one.kind, "--file", path, "--receipts", path + ".receipts"]
+                if let skip = one.skip {
+                    let refused = try seat.run(words)
+                    #expect(refused.status == 2 && refused.errors.contains("--skip \(skip)."), "\(refused)")
+                    #expect(((try? TestFile.lines(path + ".receipts")) ?? []).isEmpty)
+                    words += ["--skip", skip]
+                }
+                let result = try seat.run(words)
                 let wanted: Int32 = !one.refused.isEmpty ? 2 : one.accepted > 0 ? 0 : one.emptyStatus
                 #expect(result.status == wanted, "\(one): \(result)")
                 for word in one.words { #expect((result.output + result.errors).contains(word), "\(one): \(result)") }
@@ -165,6 +170,7 @@ extension ProcessTests {
                 let result = try Program.run(
                     ["register", "--check", "--csv", "--kind", "FP-1", "--file", file], input: table)
                 #expect(result.errors.contains("The column «Remarks» is left out"), "\(file): \(result)")
+                #expect(result.status == 2 && result.errors.contains("--skip unknown-columns"), "\(result)")
             }
         }
 

@@ -53,7 +53,7 @@ extension ProcessTests {
 
             let unknown = try centre.run(["territory", "reseat", "KZ-75", "--node", "kz-75-9"] + Acts.grounds)
             #expect(unknown.status == 1 && unknown.errors.contains("has no single node kz-75-9"), "\(unknown)")
-            _ = try centre.done(["territory", "reseat", "KZ-75", "--node", "kz-75-2"] + Acts.grounds)
+            _ = try centre.done(["territory", "reseat", "KZ-75", "--node", "kz-75-2"] + Acts.forced + Acts.grounds)
             #expect(try states(cluster) == ["kz-75-1 3 connected"])
 
             // A new node continues the closed log, and another one replaces the restored node alone.

@@ -1,5 +1,6 @@
 import Foundation
 import NodeBase
+import Storage
 import TestSupport
 import Testing
 
@@ -26,6 +27,7 @@ final class StoredCluster {
     let clock: [String: String]
     private let clockLibrary: ShimLibrary
     private let file: String
+    private var withheldPasswords: [(name: String, wrapped: [UInt8])] = []
 
     /// - Parameter daysLater: days between the last write to the archive and the clock of its nodes.
     init(_ file: String, daysLater: Int = 0) throws {
@@ -92,6 +94,29 @@ final class StoredCluster {
     func renewCertificates() throws {
         let files = (territories + partners).map { ["--file", $0.directory + "/tls/cert.pem"] }
         for file in [[]] + files { try run(["cert", "renew"] + file, at: centre) }
+    }
+
+    /// True if the stored officers end the setup after an upgrade: two operators and two supervisors with IINs.
+    var endsSetup: Bool { level ?? 1 >= 6 }
+
+    /// Takes the officers' passwords out of the stopped centre's keyring, so that the cluster stays in setup. The
+    /// archive has only their hashes, and after setup the recorded queries would need a sign-in.
+    func withholdPasswords() throws {
+        let keyring = try Storage.Connection(path: NodeDirectory(centre.directory).keyring)
+        let (passwords, pattern) = ("FROM secrets WHERE name LIKE ?", Keyring.credentialPrefix + "%")
+        withheldPasswords = try keyring.rows("SELECT name, wrapped " + passwords, pattern) {
+            (name: $0.text(0), wrapped: $0.bytes(1))
+        }
+        try keyring.statement("DELETE " + passwords).run(pattern)
+        try keyring.close()
+    }
+
+    func returnPasswords() throws {
+        let keyring = try Storage.Connection(path: NodeDirectory(centre.directory).keyring)
+        for (name, wrapped) in withheldPasswords {
+            try keyring.statement("INSERT INTO secrets(name, wrapped) VALUES(?, ?)").run(name, wrapped)
+        }
+        try keyring.close()
     }
 
     func startCentre() throws { try Self.start(centre: centre) }
@@ -180,6 +205,11 @@ final class StoredCluster {
                         #expect(was["1"].flatMap { Int($0) }.map { (0...2).contains($0 - count) } == true)
                         ended.insert("1")
                     }
+                    // Administrative penalties end by time, so their count falls as the archive ages.
+                    if question.words.contains("count"), let count = now["6"].flatMap({ Int($0) }) {
+                        #expect(was["6"].flatMap { Int($0) }.map { ($0 / 2...$0).contains(count) } == true)
+                        ended.insert("6")
+                    }
                     let others = compared.filter { !ended.contains($0.key) }
                     #expect(others == was.filter { !ended.contains($0.key) }, "\(file): esep \(question.words)")
                     continue
@@ -188,7 +218,8 @@ final class StoredCluster {
                 var moving = Self.moving.union(question.words.first == "report" ? ["name", "code_label"] : [])
                 // A territory counts as missing by its last entry, and a copied node gets a new, empty log.
                 if question.words.first == "report", level ?? 1 >= 4 { moving.insert("missing") }
-                // The same holds for a query, whose title, labels and sentences are texts for people.
+                if question.words.first == "report" { moving.formUnion(recounted(old, new)) }
+                // Missing territories also move in a query, whose title, labels and sentences are texts for people.
                 if question.words.first == "query" {
                     moving.formUnion(["missing", "gaps", "labels", "notes", "title"])
                     // Release 6 did not count the restricted suspect.
@@ -210,6 +241,37 @@ final class StoredCluster {
                 #expect(difference == nil, "\(file), \(seat.name): esep \(question.words.joined(separator: " "))")
             }
         }
+    }
+
+    /// Checks and returns the members of form 1-M that the official counting rules have changed.
+    private func recounted(_ old: Reading, _ new: Reading) -> Set<String> {
+        guard old["form"].text == "1-M" else { return [] }
+        func values(_ indicator: String, cut: String? = nil, in report: Reading) -> [String: Int] {
+            var found: [String: Int] = [:]
+            for row in report[cut == nil ? "figures" : "parts"].list
+            where row["indicator"].text == indicator && row["cut"].text == cut {
+                found["\(row["territory"]) \(row["code"])"] = row["value"].integer
+            }
+            return found.filter { $0.value != 0 }
+        }
+        // The former count stays available, and the official one lacks only the removed offences.
+        for cut in [nil, "severity"] as [String?] {
+            let was = values("1M.01", cut: cut, in: old)
+            let removed = values("1M.01.REMOVED", cut: cut, in: new)
+            #expect(values("1M.01.GROSS", cut: cut, in: new) == was, "\(file): \(new)")
+            #expect(values("1M.01", cut: cut, in: new).merging(removed, uniquingKeysWith: +) == was, "\(file): \(new)")
+        }
+        let hasRemovals = !values("1M.01.REMOVED", in: new).isEmpty
+        let others: [(String, String?)] = [
+            ("1M.01", "settlement"), ("1M.01", "iccs"), ("1M.02", nil), ("1M.02", "severity"),
+        ]
+        for (indicator, cut) in others {
+            let (was, now) = (values(indicator, cut: cut, in: old), values(indicator, cut: cut, in: new))
+            let isSame = hasRemovals ? now.allSatisfy { $0.value <= was[$0.key] ?? 0 } : now == was
+            #expect(isSame, "\(file): \(indicator) was \(was), and is \(now)")
+        }
+        #expect(new["checks"].list.allSatisfy { $0["severity"].text == "W" }, "\(file): \(new)")
+        return ["figures", "parts", "section", "sections", "checks", "recount", "missing_kinds"]
     }
 
     /// Returns the P-256 point in a PEM certificate, which is its first bit string of 66 bytes.

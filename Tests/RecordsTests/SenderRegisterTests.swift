@@ -72,6 +72,26 @@ import Testing
         #expect(Self.registering("COURT-39", "COURT39", "-").twin(of: code) == nil)
     }
 
+    @Test func theEndOfSetupOmitsOfficesLookAlikesAndWithdrawnSenders() {
+        let register = Self.register([
+            Self.registered(nil), .senderRevoked(code: "P", certificateID: ""),
+            .senderRegistered(SenderRegistration(code: "COURT-39", name: "", certificate: nil)),
+        ])
+        let seen = ["COURT-39": 1, "COURT39": 9, "KZ-75": 9, "KZ75": 9, "P": 9, "A-1": 2, "A1": 3, "B": 5]
+        #expect(register.codesToRegister(seen: seen, offices: ["KZ-75"]) == ["B", "A1"])
+    }
+
+    @Test(arguments: [true, false]) func anOrderReviewsAnAutomaticRegistration(takes: Bool) {
+        var register = Self.register([.setting(.takesUnregisteredSenders, isOn: takes)])
+        for number in [Decision.Act.endOfSetup, "2-o"] {
+            let act = Decision.Act(number: number, date: Self.day, basis: "b", officer: "o")
+            register.apply(Decision(act: act, matter: Self.registered(nil)))
+            let isAutomatic = number == Decision.Act.endOfSetup
+            #expect(register.sender("P")?.needsReview == isAutomatic)
+            #expect(register.sender("P")?.isRefused == (isAutomatic && !takes))
+        }
+    }
+
     @Test func unregisteredSendersAreAcceptedUntilADecisionRefusesThem() {
         #expect(Self.register([]).takesUnregistered)
         #expect(!Self.register([.setting(.takesUnregisteredSenders, isOn: false)]).takesUnregistered)

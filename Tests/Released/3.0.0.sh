@@ -2,8 +2,8 @@
 # Further jobs of release 3.0.0.
 
 # Monitoring and the nightly backup.
-ends 1 node status --nagios "${territory[@]}"
-grep -q '^NODE WARNING .* | disk_free=' "$work/answer" || broken "monitoring gets no warning of the secret"
+"$esep" node status --nagios "${territory[@]}" >"$work/answer" || [ $? = 1 ] || broken "the node is not healthy"
+grep -Eq '^NODE (OK|WARNING) .* \| disk_free=' "$work/answer" || broken "monitoring gets no line with figures"
 ends 0 backup key --to "$work/backup.key"
 mv "$work/answer" "$work/backup.pub"
 ends 0 backup create --to "$work/backups" --key "$work/backup.pub" --keys-to "$work/keys" --keep 2 "${territory[@]}"

@@ -1,13 +1,14 @@
 import Foundation
 import NodeBase
 import Records
-import Replication
 import Roles
 import Storage
 import StoreBase
 import TerritoryShard
 import TestSupport
 import Testing
+
+@testable import Replication
 
 /// Restores, and folders, keys and files that a restore or a backup must refuse.
 @Suite struct BackupInputTests {
@@ -121,6 +122,11 @@ import Testing
         // Keys of two nodes in one folder: the operator must choose.
         try other.backUpKeys()
         #expect(refusal { _ = try bench.restore() }.contains("keys of several nodes"))
+        let keys = try KeysFile.oldest(in: bench.scratch.path("keys"), of: other.owner.mark, or: nil)
+        let said = refusal {
+            _ = try BackupCheck(bench.folder.path, key: bench.scratch.path("backup.key"), keys: keys?.path)
+        }
+        #expect(said.contains("holds the keys of kz-75-2"))
     }
 
     @Test func aFolderWhoseOnlyKeysAreDamagedNamesTheFile() throws {
@@ -171,6 +177,15 @@ import Testing
     @Test func aRestoreSaysThatTheNodeWasBehindItsGroup() throws {
         try bench.backUp(store, position: 30, behindSince: 1_790_000_000_000)
         #expect(try bench.restore().choice.lacks.first?.contains("its data are those of 2026-09-21") == true)
+        #expect(try bench.restore().choice.isIncomplete)
+    }
+
+    @Test func aRestoreNamesALaterBackupThatItCannotRead() throws {
+        #expect(try !bench.restore().choice.isIncomplete)
+        let newest = try #require(try bench.names().last)
+        try TestFile.write([1], to: "\(bench.folder.path)/\(newest)/head.json")
+        let choice = try bench.restore().choice
+        #expect(choice.head.position == 10 && choice.isIncomplete)
     }
 
     @Test func aBackupOfAnEarlierReleaseIsComparedByItsAuthors() throws {

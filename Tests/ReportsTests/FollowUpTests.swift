@@ -62,6 +62,16 @@ struct FollowUpTests {
         #expect(try [Self.missing("DTP.02.DEAD", rows), Self.missing("DTP.02.INJURED", rows)] == [dead, injured])
     }
 
+    @Test func onlyAnAccidentThatCanCountLacksVictims() throws {
+        var accident = Self.card("RA-1", "a", ["dead": .integer(0), "injured": .integer(2)])
+        let brief = Self.card(
+            "RA-2", "v", ["accident_ref": .text("S/a"), "injury": .text("UNGRADED"), "treatment": .text("BRIEF")])
+        let figures = ["DTP.01", "DTP-1/1.1", "DTP.02.INJURED", "DTP-1/1.2", "DTP-1/1.6", "DTP-1/1.7"]
+        #expect(try figures.map { try Self.missing($0, [accident, brief]) } == [1, 1, 1, 1, 1, 0])
+        accident.values["exclusion"] = .text("FENCED")
+        #expect(try figures.map { try Self.missing($0, [accident, brief]) } == [0, 0, 0, 0, 0, 0])
+    }
+
     @Test func aCardThatHasATermIsMissingOnlyAfterIt() throws {
         let fine = Self.card("AD-1", "f", ["outcome": .text("FINE"), "paid_voluntarily_until": Self.dayValue])
         #expect(try Self.missing("1AD.03.UNPAID", [fine], today: Self.day.adding(days: 3)) == 0)
@@ -115,6 +125,8 @@ struct FollowUpTests {
         }
         #expect(try affects("CR-1", nil) && affects("CR-1", "severity") && affects("CR-3", "decision"))
         #expect(try !affects("CR-1", "marks") && !affects("AD-1", nil))
-        #expect(try !affects("CR-1", nil, on: Self.day.adding(days: -30)))
+        // An earlier offence can still be in proceedings.
+        #expect(try affects("CR-1", nil, on: Self.day.adding(days: -30)))
+        #expect(try !affects("CR-1", nil, on: Self.day.adding(days: 30)))
     }
 }

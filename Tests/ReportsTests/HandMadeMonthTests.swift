@@ -29,16 +29,16 @@ struct HandMadeMonthTests {
 
     @Test func form1MCountsOffencesByAccountingDay() throws {
         let report = try Self.report("1-M", rows: HandMadeMonth.offencesFinesAccidents())
-        // c1 c2 c3 in Almaty, c4 c5 c8 in Abai.
-        #expect(Self.figure(report, "1M.01") == "6")
-        #expect(Self.figure(report, "1M.01", "KZ-75") == "3")
+        // c1 c3 in Almaty, c4 c5 c8 in Abai. c2 was removed.
+        #expect(["1M.01", "1M.01.GROSS", "1M.01.REMOVED"].map { Self.figure(report, $0) } == ["5", "6", "1"])
+        #expect(Self.figure(report, "1M.01", "KZ-75") == "2")
         #expect(Self.figure(report, "1M.01", "KZ-10") == "3")
         #expect(Self.figure(report, "1M.01", nil, "severity", "MEDIUM") == "4")
         // Without c3, which is a misdemeanour.
-        #expect(Self.figure(report, "1M.02") == "5")
-        #expect(Self.figure(report, "1M.02", "KZ-75") == "2")
+        #expect(Self.figure(report, "1M.02") == "4")
+        #expect(Self.figure(report, "1M.02", "KZ-75") == "1")
         #expect(Self.figure(report, "1M.01", nil, "articles.code", "CC-188") == "2")
-        #expect(Self.figure(report, "1M.01", "KZ-75", "articles.code", "CC-192") == "1")
+        #expect(Self.figure(report, "1M.01.REMOVED", "KZ-75", "removal", "TERMINATION") == "1")
         // n1 and n6. n6 was registered in February.
         #expect(Self.figure(report, "1M.03") == "2")
         #expect(Self.figure(report, "1M.03", "KZ-10") == "1")
@@ -108,16 +108,18 @@ struct HandMadeMonthTests {
                 Self.figure(offences, "1M.03"), Self.figure(offences, "1M.03", "KZ-75"), Self.figure(work, "1E.08"),
             ]
         }
-        // Only c1 of the six offences of March went to court by the end of the month.
-        #expect(try figures() == ["2", "1", "16.67"])
-        func join(_ name: String, to number: String) throws {
-            let place = try #require(rows.firstIndex { $0.name == name })
-            rows[place].values["joined_case_no"] = .text(number)
+        // Only c1 of the five offences of March went to court by the end of the month.
+        #expect(try figures() == ["2", "1", "20.00"])
+        // The case of c2 is joined instead of terminated.
+        rows.removeAll { $0.name == "S/d2" }
+        rows.append(
+            HandMadeMonth.row(
+                "CR-3", "S/d2", "KZ-75", "2026-03-15", ["decision": .text("JOIN"), "case_no": .text("n2")]))
+        for place in rows.indices where rows[place].kind == "CR-3" {
+            rows[place].values["decision_date"] = .integer(Int64(rows[place].day.number))
         }
-        try join("S/c2", to: "n1")
-        #expect(try figures() == ["3", "2", "33.33"])
-        // Both the own case of c1 and the other one went to court. The offence still counts once.
-        try join("S/c1", to: "n6")
+        let place = try #require(rows.firstIndex { $0.name == "S/c2" })
+        rows[place].values["joined_case_no"] = .text("n1")
         #expect(try figures() == ["3", "2", "33.33"])
     }
 
@@ -199,7 +201,7 @@ struct HandMadeMonthTests {
 
     @Test func aMonthWithoutRecordsIsAReportOfZeros() throws {
         let report = try Self.report("1-M", rows: [])
-        #expect(report.figures.map(\.text) == Array(repeating: "0", count: 9))
+        #expect(report.figures.map(\.text) == Array(repeating: "0", count: 24))
         let shares = try Self.report("1-AD", rows: []).figures.filter { $0.indicator == "1AD.03.UNPAID" }
         #expect(shares.allSatisfy { $0.unscaled == nil && $0.text.isEmpty } && shares.count == 3)
     }

@@ -6,11 +6,13 @@ import Testing
 
 /// Checks the figures that leave the body.
 struct PublicRuleTests {
-    private static func report(_ key: String, _ rows: [FactRow]) throws -> FinishedReport {
+    private static func report(
+        _ key: String, _ rows: [FactRow], period: String = "2026-Q1", isPublishedAlone: Bool = false
+    ) throws -> FinishedReport {
         let edition = try PeriodTests.edition.get()
         let counting = try FormCounting(
-            form: #require(edition.form(key)), edition: edition, period: #require(ReportPeriod("2026-Q1")))
-        let (tables, open) = (FactTables(rows), try PublicCounting(counting))
+            form: #require(edition.form(key)), edition: edition, period: #require(ReportPeriod(period)))
+        let (tables, open) = (FactTables(rows), try PublicCounting(counting, isPublishedAlone: isPublishedAlone))
         return open.report(
             counting.report(territories: ["KZ-10", "KZ-75"]) { tables.answer($0) },
             answers: open.plans.map(tables.answer))
@@ -49,6 +51,22 @@ struct PublicRuleTests {
         #expect(rounded == ["CIS3.01", "CIS3.01.CIS", "CIS3.03", "CIS3.21", "CIS1.01.MINOR", "CIS1.01.ALCO"])
     }
 
+    /// January to March minus January to February would be the fine of one person.
+    @Test func aCumulativeSumNeedsEnoughCasesInItsLastMonth() throws {
+        func fines(_ count: Int, on day: String) -> [FactRow] {
+            (0..<count).map {
+                HandMadeMonth.row(
+                    "AD-1", "A/\(day)/\($0)", "KZ-75", day, ["outcome": .text("FINE"), "fine_tenge": .integer(100)])
+            }
+        }
+        for (inMarch, sum) in [(1, ""), (5, "11.00")] {
+            let rows = fines(6, on: "2027-02-02") + fines(inMarch, on: "2027-03-02")
+            #expect(Self.figure(try Self.report("1-AD", rows, period: "2027-Q1"), "1AD.03.SUM", "KZ-75") == sum)
+            let published = try Self.report("1-AD", rows, period: "2027-Q1", isPublishedAlone: true)
+            #expect(Self.figure(published, "1AD.03.SUM", "KZ-75") == "\(6 + inMarch).00")
+        }
+    }
+
     @Test func personsAreRoundedEachFromTheTrueValueAndCasesAreExact() throws {
         let fine = ["outcome": "FINE", "offender": "PERSON"]
         let rows =
@@ -64,6 +82,35 @@ struct PublicRuleTests {
         #expect(all("1AD.03.SUM") == ["8.00", "", "6.00"])
         #expect(Self.figure(report, "1AD.01", "KZ-10", "articles.code", "AC-73") == "2")
         #expect(Self.figure(report, "1AD.02.P", nil, "articles.code", "AC-73") == nil, "a row would tell of 1 or 2")
+    }
+
+    /// A reader subtracts territories, parts, periods and revisions. Other fines of the single case give the same
+    /// publications, so no calculation finds the true one.
+    @Test func noSuppressedSumFollowsFromThePublishedOnes() throws {
+        func published(_ hidden: Int64) throws -> [String] {
+            func fine(_ id: Int, _ territory: String, _ day: String, _ amount: Int64) -> FactRow {
+                HandMadeMonth.row(
+                    "AD-1", "A/\(id)", territory, day, ["outcome": .text("FINE"), "fine_tenge": .integer(amount)])
+            }
+            let others = (0..<12).map { fine($0, "KZ-75", $0 < 6 ? "2027-01-12" : "2027-02-02", 2_162_500) }
+            let revised = others + [fine(12, "KZ-10", "2027-02-03", hidden)]
+            return try [(others, "2027-01"), (others, "2027-2M"), (revised, "2027-2M"), (revised, "2027-02")].flatMap {
+                rows, period -> [String] in
+                let report = try Self.report("1-AD", rows, period: period)
+                #expect(Self.figure(report, "1AD.03.SUM") != "" && Self.figure(report, "1AD.03.SUM", "KZ-10") == "")
+                return report.figures.map { "\($0.indicator) \($0.territory ?? "") \($0.cut?.code ?? "") \($0.text)" }
+            }
+        }
+        let seen = try published(4_325_000)
+        #expect(try [4_000_000, 4_325_001, 4_500_000].allSatisfy { try published($0) == seen })
+    }
+
+    @Test func everySumAndMeanIsRoundedByAStepThatHidesACase() {
+        #expect(PublicRule.sum.value(123_456_789, cases: 7) == 120_000_000)
+        #expect(PublicRule.sum.value(-123_456_789, cases: 2_000) == -123_500_000)
+        #expect(PublicRule.sum.value(7, cases: 6) == 5)
+        #expect(PublicRule.mean.value(543, cases: 7) == 500)
+        #expect(PublicRule.mean.value(543, cases: 4) == nil)
     }
 
     /// 1 of 27 would be 3.70 %, which few other counts give.
@@ -109,7 +156,9 @@ struct PublicRuleTests {
     func aSettlementHasTheLowestNumberOfItsBand(cases: Int, band: String?) throws {
         let rows = Self.cards(cases, "CR-1", "KZ-10", ["articles_code": ",CC-188,"], ["settlement": 1_519_422])
         let report = try Self.report("1-M", rows)
-        #expect(report.figures.filter { $0.cut?.name == "settlement" }.map(\.text) == (band.map { [$0] } ?? []))
+        #expect(
+            report.figures.filter { $0.indicator == "1M.01" && $0.cut?.name == "settlement" }.map(\.text)
+                == (band.map { [$0] } ?? []))
     }
 
     @Test func noSmallCountFollowsFromTheBandsOfTheOthers() {

@@ -69,11 +69,20 @@ struct PeriodTests {
         #expect(ReportSchedule.collections(of: catalogue, due: year).count == 22, "five each quarter, one twice")
     }
 
+    @Test func aSpanOfCumulativePeriodsGrowsByMonths() throws {
+        let series = try #require(ReportSeries("2026-2M..2026-6M"))
+        #expect(series.periods.map(\.text) == ["2026-2M", "2026-Q1", "2026-4M", "2026-5M", "2026-H1"])
+        #expect(ReportSeries(series.text) == series && !ReportSeries.isTooLong(series.text))
+        #expect(ReportSeries("2026-1M..2026-12M")?.periods.count == 12)
+        #expect(ReportSeries("2026-6M..2026-2M") == nil && ReportSeries("2025-2M..2026-6M") == nil)
+    }
+
     @Test func aPairHasTheEarlierPeriodFirst() throws {
         let pair = try #require(ReportSeries("2026-11,2025-11"))
         #expect(pair.periods.map(\.text) == ["2025-11", "2026-11"] && pair.text == "2025-11,2026-11")
         #expect(ReportSeries("2026-11,2026-11") == nil && ReportSeries("2026-11,") == nil)
-        #expect(ReportSeries("2026-11,2025-11,2024-11") == nil)
+        #expect(ReportSeries("2026-3M,2026-2M,2025")?.text == "2025,2026-2M,2026-Q1")
+        #expect(ReportSeries((1900...2140).map(String.init).joined(separator: ",")) == nil)
     }
 
     @Test(arguments: [
@@ -105,7 +114,7 @@ struct PeriodTests {
         ("1-M", "2026-03", "2026-04-06"),  // 5 April is a Sunday
         ("1-M", "2026-06", "2026-07-07"),  // 5 July is a Sunday, the 6th a holiday
         ("DTP-1", "2026-02", "2026-03-10"),  // 7 March is a Saturday, the 9th a moved holiday
-        ("DTP-1", "2027-04", "2027-05-11"),  // 7 May is a holiday, a weekend follows, the 10th is moved
+        ("DTP-1", "2027-4M", "2027-05-06"), ("1-M", "2027-01", "2027-02-04"), ("1-AD", "2027-01", "2027-02-12"),
         ("3-K", "2026-04", "2026-05-12"),  // 9 May is a Saturday and a holiday
         ("1-AD", "2026-Q1", "2026-04-20"),
     ])
@@ -152,12 +161,34 @@ struct PeriodTests {
         let april = try #require(ReportPeriod("2026-04")).days
         let rows = ReportSchedule.rows(
             catalogue: Catalogue(editions: [edition]), due: april, asOf: april.lowerBound)
-        // Each form has one due day in April: six monthly forms for March, and twenty quarterly forms for the first
-        // quarter.
+        // Each form has one due day in April. A monthly form, too, is due for January to March.
         #expect(rows.count == 26)
-        #expect(rows.count { $0.period.text == "2026-03" } == 6)
+        #expect(rows.allSatisfy { $0.period.text == "2026-Q1" })
         #expect(rows.map(\.due) == rows.map(\.due).sorted())
         #expect(rows.first?.due.text == "2026-04-06" && rows.allSatisfy { !$0.isLate })
+    }
+
+    @Test(arguments: [
+        ("1-M", "2026-12-20", "2026-11M"), ("1-M", "2027-01-01", "2026"), ("1-M", "2027-02-28", "2027-01"),
+        ("1-N", "2026-12-31", "2026-9M"), ("1-AD", "2026-12-01", "2026-9M"), ("1-AD", "2027-03-01", "2027-2M"),
+        ("DISCIPLINE", "2026-12-20", "2026-11"),
+    ])
+    func theNewestOfficialPeriodBeginsInJanuary(key: String, day: String, period: String) throws {
+        let form = try #require(Self.edition.get().form(key))
+        #expect(ReportSchedule.period(of: form, before: try #require(Day(text: day))).text == period)
+    }
+
+    @Test func aSinglePeriodSaysWhatItCounts() throws {
+        let edition = try Self.edition.get()
+        func note(_ key: String, _ text: String) throws -> String? {
+            let (form, period) = (try #require(edition.form(key)), try #require(ReportPeriod(text)))
+            return try FormCounting(form: form, edition: edition, period: period).periodNote()?.en
+        }
+        #expect(try note("1-M", "2026-03")?.contains("do not add up") == true)
+        #expect(try note("1-AD", "2026-Q2")?.contains("do not add up") == false)
+        for (key, text) in [("1-M", "2026-01"), ("1-M", "2026-9M"), ("DISCIPLINE", "2026-03")] {
+            #expect(try note(key, text) == nil)
+        }
     }
 
     /// A new edition counts more forms than the one before.

@@ -90,7 +90,7 @@ import Wire
         state.aside = aside
         var bench = TerritoryBench(state: state)
         let reports = bench.connect(Session(1)).effectsAfterCommit.compactMap { effect -> Bool? in
-            if case .send(_, .keepAlive(_, _, let isRestoring)) = effect { isRestoring } else { nil }
+            if case .send(_, .keepAlive(_, _, let isRestoring, _)) = effect { isRestoring } else { nil }
         }
         #expect(reports == [aside > 0])
     }

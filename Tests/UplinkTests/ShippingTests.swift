@@ -153,7 +153,7 @@ import Vault
             link.now += UplinkLimits.keepAliveMilliseconds / 2
             link.append(Link.entry(number))
             link.settle()
-            for case .send(.keepAlive(_, let backlog, _)) in link.sender.tick(now: link.now, wallMilliseconds: 77) {
+            for case .send(.keepAlive(_, let backlog, _, _)) in link.sender.tick(now: link.now, wallMilliseconds: 77) {
                 reports.append(backlog)
             }
         }

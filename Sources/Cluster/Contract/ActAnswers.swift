@@ -2,6 +2,10 @@
 package struct SenderAnswer: PlainAnswer, DescribedValue {
     package static let schema = Schema("Sender", Self.self)
 
+    /// Values of `review`.
+    package static let automatic = "automatic"
+    package static let unregistered = "unregistered"
+
     package struct Certificate: PlainAnswer {
         package var id: String
         package var from: String
@@ -28,6 +32,14 @@ package struct SenderAnswer: PlainAnswer, DescribedValue {
     /// Absent while the legacy register is open, and for a sender without one.
     @OptionalMember package var closed: ClosedLoadAnswer? = nil
     @OptionalMember package var warning: String? = nil
+    /// `automatic` if only the end of setup has registered the sender, or `unregistered`; absent after an order.
+    @OptionalMember package var review: String? = nil
+    /// Registered code from which an unregistered one differs only by case, punctuation or look-alike letters.
+    @OptionalMember package var resembles: String? = nil
+    /// Submitted cards of a sender under review, and those that are held because of the sender. Only the centre counts.
+    @OptionalMember package var cards: UInt64? = nil
+    @OptionalMember package var heldCards: UInt64? = nil
+    /// Number, date and basis of the order; empty for an unregistered sender.
     package var act: String
     package var date: String
     package var basis: String

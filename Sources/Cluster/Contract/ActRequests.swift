@@ -59,14 +59,17 @@ package struct SenderRevokeRequest: PlainRequest, DescribedValue {
 
     /// Id of the certificate; nil for all certificates of the sender.
     @OptionalMember package var certificateID: String?
+    /// True to withdraw the registration of a sender without certificates. After setup, its cards are then held.
+    @OptionalMember package var registration: Bool?
     package var act: ActFields
 
     private enum CodingKeys: String, CodingKey {
-        case certificateID = "cert_id", act
+        case certificateID = "cert_id", registration, act
     }
 
-    package init(certificateID: String?, act: ActFields) {
+    package init(certificateID: String?, registration: Bool? = nil, act: ActFields) {
         self.certificateID = certificateID
+        self.registration = registration
         self.act = act
     }
 }

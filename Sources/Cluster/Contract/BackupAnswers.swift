@@ -6,16 +6,19 @@ package struct BackupRequest: PlainRequest, DescribedValue {
     package var to: String
     /// File with the public key. Only somebody who can write on the node's machine chooses who can open a backup.
     package var keyFile: String
-    /// Folder for the backup of the node's keys; nil to leave the keys out.
+    /// Folder for the backup of the node's keys; nil if the last backup of the keys is still current.
     package var keysTo: String?
     /// Number of backups that remain; nil to delete none.
     package var keep: UInt64?
+    /// True to accept a backup that no existing backup of the keys opens.
+    @OptionalMember package var withoutKeys: Bool?
 
-    package init(to: String, keyFile: String, keysTo: String? = nil, keep: UInt64? = nil) {
+    package init(to: String, keyFile: String, keysTo: String? = nil, keep: UInt64? = nil, withoutKeys: Bool? = nil) {
         self.to = to
         self.keyFile = keyFile
         self.keysTo = keysTo
         self.keep = keep
+        self.withoutKeys = withoutKeys
     }
 }
 

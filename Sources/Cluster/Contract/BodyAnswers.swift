@@ -17,6 +17,8 @@ package struct BodyChangeRequest: PlainRequest, DescribedValue {
     @OptionalMember package var rate: UInt64?
     @OptionalMember package var from: UInt64?
     @OptionalMember package var to: UInt64?
+    /// For `retire` and `reseat`: the sentence that abandons the entries which the nodes have not delivered.
+    @OptionalMember package var force: String = ""
     @DefaultedMember package var isDryRun: Bool
     package var act: ActFields
 
@@ -65,6 +67,8 @@ package struct BodyAnswer: PlainAnswer, DescribedValue {
     package var warning: String
     /// Token for the new node of the body.
     package var token: String?
+    /// Nodes that must still acknowledge the closure. National results name their office as a gap until then.
+    @OptionalMember package var awaited: [String] = []
 
     package init(
         territory: String, isDone: Bool, closes: [Node], records: UInt64, warning: String, token: String?

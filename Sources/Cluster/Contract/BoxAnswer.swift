@@ -72,6 +72,8 @@ package struct BoxAnswer: PlainAnswer, DescribedValue {
     package var owed: [Owed]
     /// The first 100 holds on the sender's cards, search notices first. Only an answer with the last letters has them.
     @OptionalMember package var held: [Held] = []
+    /// Requests for a certificate by persons whom the sender's open notices seek. Every answer has those of 30 days.
+    @OptionalMember package var applicants: [ApplicantListAnswer.Line] = []
     /// Value of `after` for the next request.
     package var next: String
     /// True if no later letter waits. Otherwise the next request has more, also if this answer is empty.

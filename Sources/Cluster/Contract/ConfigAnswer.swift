@@ -14,6 +14,10 @@ package struct ConfigAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var requiresLoadApproval: Bool = false
     /// True if an article that can belong to either of two Codes is rejected.
     @OptionalMember package var requiresArticlePrefix: Bool = false
+    /// True until the cluster's setup has ended.
+    @OptionalMember package var isInSetup: Bool = false
+    /// True if this request has ended the setup.
+    @OptionalMember package var endsSetup: Bool = false
 
     package init(takesUnregisteredSenders: Bool, answersLooksWithoutBasis: Bool, requiresOfficers: Bool = false) {
         self.takesUnregisteredSenders = takesUnregisteredSenders
@@ -55,10 +59,11 @@ package struct ConfigRequest: PlainRequest, DescribedValue {
 }
 
 extension ConfigAnswer {
-    package init(isOn: (Setting) -> Bool) {
+    package init(isInSetup: Bool, isOn: (Setting) -> Bool) {
         self.init(
             takesUnregisteredSenders: isOn(.takesUnregisteredSenders),
             answersLooksWithoutBasis: isOn(.answersLooksWithoutBasis), requiresOfficers: isOn(.requiresOfficers))
+        self.isInSetup = isInSetup
         requiresLoadApproval = isOn(.requiresLoadApproval)
         requiresArticlePrefix = isOn(.requiresArticlePrefix)
     }

@@ -12,12 +12,16 @@ package struct DeskAnswer: PlainAnswer, DescribedValue {
         case dueProceedings = "due-proceedings"
         /// Cards of which something does not count until a correction or a confirmation.
         case heldCards = "held-cards"
+        /// Undecided entries for which a certificate waits.
+        case standings = "undecided-standings"
         /// Fields with several different values.
         case discrepancies
         /// Questions whether two persons are one.
         case persons
         /// Pairs of persons with an open search, also those who are only perhaps the same.
         case searchPairs = "search-pairs"
+        /// Requests of wanted persons for a certificate in the last 30 days.
+        case wantedApplicants = "wanted-applicants"
         /// Open searches whose limitation has passed.
         case passedLimitations = "passed-limitations"
         /// Persons whose cards were one person until a migration divided them.
@@ -53,8 +57,10 @@ package struct DeskAnswer: PlainAnswer, DescribedValue {
             case .approvals: .decideApproval
             case .lateProceedings, .dueProceedings: .listProceedings
             case .heldCards: .listHeld
+            case .standings: .decideStanding
             case .discrepancies: .listDiscrepancies
             case .persons, .searchPairs, .dividedPersons: .decidePersons
+            case .wantedApplicants: .listApplicants
             case .passedLimitations: .listLimitations
             case .changedAccounts: .listAccounts
             case .lateBlocks: .changePersonal

@@ -12,6 +12,16 @@ package enum GapWords {
             ru: "НЕПОЛНО: центр не принимает журнал \(codes), поэтому новые карточки оттуда отсутствуют")
     }
 
+    /// Returns nil if there are no such territories.
+    package static func closingOffices(_ territories: [String]) -> Labels? {
+        guard !territories.isEmpty else { return nil }
+        let codes = territories.joined(separator: ", ")
+        return Labels(
+            en: "INCOMPLETE: the closing of \(codes) has not finished, so the last cards from there can be missing",
+            kk: "ТОЛЫҚ ЕМЕС: \(codes) жабылуы аяқталған жоқ, сондықтан ол жақтың соңғы карточкалары болмауы мүмкін",
+            ru: "НЕПОЛНО: закрытие \(codes) не завершено, поэтому последние карточки оттуда могут отсутствовать")
+    }
+
     /// - Parameter names: value of the header `Operation.unreadableField`.
     package static func unreadableRecords(_ names: String) -> Labels {
         Labels(

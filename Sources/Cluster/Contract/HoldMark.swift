@@ -26,10 +26,20 @@ package struct HoldMark: PlainAnswer, DescribedValue {
 
     /// Returns a text such as "held value (Marks)". It names no value.
     package func label(by edition: Edition?, in language: Language) -> String {
+        if code == Self.cancellationCode { return Self.cancellation[language] }
         guard holds == HoldKind.value.rawValue else { return Self.card[language] }
         let names = fields.map { edition?.kind(kind)?.field(path: $0)?.labels[language] ?? $0 }
         return Self.value[language] + (names.isEmpty ? "" : " (\(names.joined(separator: ", ")))")
     }
+
+    /// Rule that holds an officer's cancellation of a signed card. The card itself counts.
+    package static let cancellationCode = "R373"
+
+    /// Sentence below a held cancellation.
+    package static let releaseOfCancellation = Labels(
+        en: "The card counts until a supervisor confirms the cancellation. To reject it, restore the record.",
+        kk: "Бақылаушы күшін жоюды растағанша карточка есепке алынады. Қабылдамау үшін жазбаны қалпына келтіріңіз.",
+        ru: "Карточка учитывается, пока контролёр не подтвердит аннулирование. Для отказа восстановите запись.")
 
     /// Sentence below the holds of a record.
     package static let release = Labels(
@@ -53,5 +63,14 @@ package struct HoldMark: PlainAnswer, DescribedValue {
             """)
 
     private static let card = Labels(en: "held card", kk: "тоқтатыла тұрған карточка", ru: "приостановлена карточка")
+    private static let cancellation = Labels(
+        en: "held cancellation", kk: "күшін жою тоқтатыла тұрды", ru: "приостановлено аннулирование")
     private static let value = Labels(en: "held value", kk: "тоқтатыла тұрған мән", ru: "приостановлено значение")
+}
+
+extension [HoldMark] {
+    package var hasCancellation: Bool { contains { $0.code == HoldMark.cancellationCode } }
+
+    /// Sentence that says how the holds of a record end. A cancellation would end the others, too.
+    package var release: Labels { hasCancellation ? HoldMark.releaseOfCancellation : HoldMark.release }
 }

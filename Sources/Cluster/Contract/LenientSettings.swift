@@ -3,9 +3,11 @@ package import Law
 extension Setting {
     /// Returns a sentence for each setting that still allows what it could refuse.
     ///
-    /// These sentences are no warnings, so they change no exit status: released programs need the lenient values.
-    package static func lenient(isOn: (Setting) -> Bool) -> [String] {
-        allCases.compactMap { setting in
+    /// These sentences are no warnings: a cluster in setup needs the lenient values, and afterwards two operators have
+    /// chosen them.
+    package static func lenient(isInSetup: Bool, isOn: (Setting) -> Bool) -> [String] {
+        // After setup, the cards of unregistered senders are held.
+        allCases.filter { isInSetup || $0 != .takesUnregisteredSenders }.compactMap { setting in
             guard let (strict, effect, option) = setting.leniency else { return nil }
             return isOn(setting) == strict ? nil : "\(effect). To end this: `esep cluster config \(option)`."
         }
@@ -23,7 +25,7 @@ extension Setting {
         case .requiresArticlePrefix: nil
         case .requiresOfficers:
             (
-                true, "Officers are optional, so the system account of a node can do everything alone",
+                true, "Officers are optional, so the system account of a node needs no sign-in",
                 "--officers required"
             )
         }

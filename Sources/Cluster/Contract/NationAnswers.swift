@@ -9,8 +9,13 @@ package struct FreshnessAnswer: PlainAnswer, DescribedValue {
     package var ageSeconds: UInt64?
     /// True if the centre refuses a log of the territory, and therefore lacks its newer cards.
     @OptionalMember package var refused: Bool = false
+    /// True if the office is being closed, and its last cards can still arrive.
+    @OptionalMember package var closing: Bool = false
 
-    package init(territory: String, frontier: UInt64, ageSeconds: UInt64?, refused: Bool = false) {
+    package init(
+        territory: String, frontier: UInt64, ageSeconds: UInt64?, refused: Bool = false, closing: Bool = false
+    ) {
+        self.closing = closing
         self.territory = territory
         self.frontier = frontier
         self.ageSeconds = ageSeconds
@@ -19,11 +24,13 @@ package struct FreshnessAnswer: PlainAnswer, DescribedValue {
 
     /// Avoids the cost of `Codable`, because each wanted check encodes all territories.
     package var json: JSONValue {
-        let members: [JSONValue.Member] = [
+        var members: [JSONValue.Member] = [
             .init("territory", .string(territory)), .init("frontier", .count(frontier)),
             .init("age_seconds", ageSeconds.map { .count($0) } ?? .null),
         ]
-        return .object(refused ? members + [.init("refused", .bool(true))] : members)
+        if refused { members.append(.init("refused", .bool(true))) }
+        if closing { members.append(.init("closing", .bool(true))) }
+        return .object(members)
     }
 }
 
@@ -103,6 +110,8 @@ package struct SubjectAnswer: PlainAnswer, DescribedValue {
         @OptionalMember package var remarks: [String]
         /// The same remarks, each with the fact and the day on which it rests.
         @OptionalMember package var grounds: [RemarkAnswer] = []
+        /// Present effect of a conviction or a penalty. `state` is only the last fact that a card reports.
+        @OptionalMember package var standing: StandingAnswer? = nil
         /// Substance of the entry.
         @OptionalMember package var substance: SubstanceAnswer? = nil
         /// Facts by which the cards of an open entry belong to the person of the question.
@@ -274,6 +283,8 @@ package struct AccountAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var remarks: [String]
     /// The same remarks, each with the fact and the day on which it rests.
     @OptionalMember package var grounds: [RemarkAnswer] = []
+    /// Present effect of a conviction or a penalty. `state` is only the last fact that a card reports.
+    @OptionalMember package var standing: StandingAnswer? = nil
     /// Substance of the entry.
     @OptionalMember package var substance: SubstanceAnswer? = nil
     /// Acts that block the person of the entry. The answer then has nothing else but an open search.

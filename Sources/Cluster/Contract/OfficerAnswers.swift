@@ -7,7 +7,7 @@ package struct OfficerAnswer: PlainAnswer, DescribedValue {
         /// Header field of answers to the program, with the last day of its token if that is near.
         package static let lastDayField = "Esep-Token-Last-Day"
 
-        /// The only sender whose documents the program may submit.
+        /// The only sender whose documents the program may submit; empty for an analyst's token.
         package var sender: String
         package var to: String
 
@@ -80,7 +80,7 @@ package struct OfficerChangeRequest: PlainRequest, DescribedValue {
     @OptionalMember package var to: String?
     /// Client certificate of the officer, X.509 in PEM.
     @OptionalMember package var certificate: String?
-    /// Sender that a token is bound to.
+    /// Sender that a registrar's token is bound to. An analyst's token has none.
     @OptionalMember package var sender: String?
     /// The officer's IIN. After the change, nodes have only a keyed hash, by which two logins of one person are known.
     @OptionalMember package var iin: String?
@@ -126,6 +126,8 @@ package struct OfficerSecretsAnswer: PlainAnswer, DescribedValue {
     /// `otpauth:` address of the secret for one-time codes, which authenticator programs read.
     package var oneTimeSecret: String?
     package var token: String?
+    /// True if this request has ended the cluster's setup.
+    @OptionalMember package var endsSetup: Bool = false
 
     package init(
         officer: OfficerAnswer, password: String? = nil, firstHalfWith: String? = nil, oneTimeSecret: String? = nil,

@@ -64,6 +64,8 @@ package struct OfficerListAnswer: PlainAnswer, DescribedValue {
     package static let schema = Schema("OfficerList", Self.self)
 
     package var officers: [OfficerSecretsAnswer]
+    /// True if this request has ended the cluster's setup.
+    @OptionalMember package var endsSetup: Bool = false
 
     package init(officers: [OfficerSecretsAnswer]) { self.officers = officers }
 }

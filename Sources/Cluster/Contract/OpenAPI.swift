@@ -61,7 +61,7 @@ package enum OpenAPI {
         let row = operation.row
         var members: [JSONValue.Member] = [
             .init("operationId", .string(operation.id)), .init("summary", .string(row.summary)),
-            .init("description", .string(place(row) + OpenAPIRights.sentence(about: operation))),
+            .init("description", .string(place(operation) + OpenAPIRights.sentence(about: operation))),
             .init("security", OpenAPIRights.security(of: operation)),
             .init("x-roles", OpenAPIRights.roles(of: operation)),
         ]
@@ -73,9 +73,13 @@ package enum OpenAPI {
     }
 
     /// Returns a sentence about the node that answers, with a space at its end.
-    private static func place(_ row: OperationRow) -> String {
-        switch row.scope {
-        case .here: row.traits.contains(.needsCentre) ? "Only at a node of the centre. " : ""
+    private static func place(_ operation: Operation) -> String {
+        let row = operation.row
+        if row.isNational, operation.isForwardedForSomeRole {
+            return "Served by the centre. A territory forwards it only for a signed-in officer, and stores nothing. "
+        }
+        return switch row.scope {
+        case .here: ""
         case .centre: "Served by the centre. A territory forwards it and stores nothing. "
         case .operatorCentre: "Only at a node of the centre. The leader answers. "
         case .operatorHere: "Served by the node that receives the request. "

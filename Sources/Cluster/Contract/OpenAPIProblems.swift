@@ -83,7 +83,7 @@ enum OpenAPIProblems {
         if row.request != nil { statuses.formUnion([408, 415]) }
         if reachesOtherNodes { statuses.formUnion([502, 504]) }
         if isPost || reachesOtherNodes { statuses.insert(507) }
-        if [Operation.signIn, .resetOwnPassword].contains(where: { $0.row.path == row.path }) { statuses.insert(429) }
+        if row.traits.contains(.isThrottled) { statuses.insert(429) }
         return statuses.sorted()
     }
 }

@@ -59,6 +59,8 @@ package struct ProblemAnswer: ContractValue, Error {
     package var approval: UInt64?
     /// Matching cards of the territory, if a person query could not reach the centre.
     package var local: RecordListAnswer?
+    /// Facts about the applicant, if a certificate is refused.
+    package var forOfficer: ApplicantRemarks?
 
     package init(
         code: String, status: Int, title: String, detail: Sentence, remedy: Sentence = "", field: String = "",
@@ -105,6 +107,7 @@ package struct ProblemAnswer: ContractValue, Error {
         firstHalves = try fields.values("first_halves")
         approval = try fields.optionalCount("approval")
         local = try fields.optionalValue("local")
+        forOfficer = try fields.optionalValue("for_officer")
     }
 
     package var json: JSONValue {
@@ -123,6 +126,7 @@ package struct ProblemAnswer: ContractValue, Error {
         if !firstHalves.isEmpty { members.append(.init("first_halves", .values(firstHalves))) }
         if let approval { members.append(.init("approval", .count(approval))) }
         if let local { members.append(.init("local", local.json)) }
+        if let forOfficer { members.append(.init("for_officer", forOfficer.json)) }
         return .object(members)
     }
 }
@@ -139,6 +143,11 @@ extension ProblemAnswer: DescribedValue {
                 "field": .string, "problems": .list(.reference(DocumentProblemAnswer.self)),
                 "detail_template": .anyObject, "remedy_template": .anyObject, "words": .anyObject,
                 "first_halves": .list(.reference(OfficerSecretsAnswer.self)), "approval": .count,
-                "local": .reference(RecordListAnswer.self),
+                "local": .reference(RecordListAnswer.self), "for_officer": .reference(ApplicantRemarks.self),
             ]))
+}
+
+extension ProblemAnswer {
+    /// Remedy at a closed office. Clients recognise it, because no repetition helps there.
+    package static let closedOfficeRemedy = "Submit the remaining documents at the successor or another open office."
 }

@@ -214,19 +214,37 @@ package struct ReportRunAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var unfinished: [String] = []
     /// Least number of records that the centre cannot read. The figures can lack them; absent if there are none.
     @OptionalMember package var unreadRecords: UInt64? = nil
+    /// True if the centre was recomputing its statistics, so that the figures are incomplete; absent otherwise.
+    @OptionalMember package var isDeriving: Bool = false
     /// Territories with a refused log. The figures can lack their cards and corrections.
     @OptionalMember package var refusedTerritories: [String] = []
+    /// Offices that are being closed. The figures can lack their last cards.
+    @OptionalMember package var closingTerritories: [String] = []
     @OptionalMember package var missingKinds: [MissingKinds] = []
     /// Cards that the figures would count or read, and that are held wholly or in a value that they read.
     @OptionalMember package var heldCards: [CardCount] = []
     /// Name of a `PublishedChange`. Present in public figures whose cards have changed since their publication.
     @OptionalMember package var sincePublication: String? = nil
+    /// True if the period was published under other counting rules than the present ones. Public figures are then the
+    /// published ones. All others follow the present rules.
+    @OptionalMember package var hasNewRules = false
+    /// Indicators that the publication of the period lacks. Public figures have them only if the request names one.
+    @OptionalMember package var unfiled: [String] = []
+    /// True if the report that was due at the end of the period was published by its due day.
+    @OptionalMember package var isFiledInTime = false
+    /// Official period with the same end, and what the requested period counts. Both are absent for periods that begin
+    /// in January, and for a form that is not cumulative.
+    @OptionalMember package var officialPeriod: String? = nil
+    @OptionalMember package var periodNote: String? = nil
     /// Codes of the form's sections. Each is counted only on request.
     @OptionalMember package var sections: [String] = []
     /// The section that was asked for.
     @OptionalMember package var section: ReportSection? = nil
     /// Difference to today; absent unless the request names a position. All other members describe that position.
     @OptionalMember package var recount: ReportRecount? = nil
+    /// Statement of what the figures are. For several periods, it describes the last one, unless any of them
+    /// has figures of former rules.
+    @OptionalMember package var declaration: ReportDeclaration? = nil
 
     package init(
         form: String, name: String, period: String, edition: String, position: UInt64, moment: String,

@@ -10,8 +10,13 @@ package struct ReportFormAnswer: PlainAnswer, DescribedValue {
     package var dueDay: UInt64?
     /// Reason why the form cannot run; null if it can.
     package var lacks: String?
+    /// True if the official periods begin in January.
+    @OptionalMember package var isCumulative = false
     /// Periods for which the form is placed, oldest first.
     @OptionalMember package var placed: [String]? = nil
+    /// Code of the form in its act, such as `2-Ж`; absent if it has none. Requests accept it in place of `form`.
+    @OptionalMember package var officialCode: String = ""
+    @OptionalMember package var declaration: ReportDeclaration? = nil
 
     package init(form: String, name: String, frequency: String, dueDay: UInt64?, lacks: String?) {
         self.form = form

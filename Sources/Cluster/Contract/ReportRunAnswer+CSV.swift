@@ -7,14 +7,21 @@ extension ReportRunAnswer {
         kk: "ТОЛЫҚ ЕМЕС: бұл сандар есептелгенде кейбір жазбалар оқылмады",
         ru: "НЕПОЛНО: при подсчёте этих цифр часть записей не удалось прочитать")
 
-    /// Notices about unreadable records, refused logs, missing and held cards, and changes since the publication.
+    package static let derivingMark = Labels(
+        en: "INCOMPLETE: the centre was recomputing its statistics when these figures were counted",
+        kk: "ТОЛЫҚ ЕМЕС: бұл сандар есептелгенде орталық статистиканы қайта есептеп жатты",
+        ru: "НЕПОЛНО: при подсчёте этих цифр центр пересчитывал статистику")
+
+    /// Notices about a derivation, unreadable records, refused logs, missing and held cards, and later changes.
     package var gapMarks: [Labels] {
-        [
+        let marks: [Labels?] = [
+            isDeriving ? Self.derivingMark : nil,
             unreadRecords == nil ? nil : Self.unreadMark, GapWords.refusedLogs(of: refusedTerritories),
+            GapWords.closingOffices(closingTerritories),
             Self.mark(ofUnloaded: missingKinds.flatMap { Set($0.kinds).subtracting($0.followUps) }), missingMark,
             heldMark,
-            sincePublication.flatMap(PublishedChange.init)?.words,
-        ].compactMap(\.self)
+        ]
+        return (marks + publicationMarks).compactMap(\.self)
     }
 
     /// Territory of the totals: the whole country, or the only territory that was asked for.
@@ -69,7 +76,8 @@ extension ReportRunAnswer {
             for row in section.rows {
                 for (column, value) in zip(section.columns, row.values) {
                     let cell = Figure(
-                        indicator: "\(section.code).\(column.number)", label: column.label, unit: section.unit,
+                        indicator: "\(section.code).\(column.number)", label: column.label,
+                        unit: column.unit ?? section.unit,
                         territory: section.territory, value: value.map { .integer($0) } ?? .null)
                     add(cell, cut: "row", code: row.code)
                 }
@@ -107,6 +115,23 @@ extension ReportRunAnswer {
                 )
             }
         }
+        if let section {
+            // The label names the field, the column, and the first and last of the rows that rest on the field.
+            func addUnstated(_ cards: Int64, _ field: String?, _ column: ReportSection.Column, row: String = "") {
+                guard cards != 0 else { return }
+                let label = "\(field ?? "") \(section.code).\(column.number)" + (row.isEmpty ? "" : " " + row)
+                let line = Figure(indicator: "", label: label, unit: "", territory: section.territory, value: .null)
+                add(line, cut: "unstated", code: String(cards))
+            }
+            for column in section.columns { addUnstated(column.unstated, column.unstatedField, column) }
+            for (place, row) in section.rows.enumerated() where section.endsUnstatedRun(at: place) {
+                let first = section.rows[..<place].reversed().prefix(while: row.lacksSameCards).last
+                let codes = (first.map { $0.code + ".." } ?? "") + row.code
+                for (column, cards) in zip(section.columns, row.unstated) {
+                    addUnstated(cards, row.unstatedField, column, row: codes)
+                }
+            }
+        }
         for count in heldCards {
             addCards(count, count.kind, in: count.territory ?? "", count.period, cut: "held_cards")
         }
@@ -114,9 +139,19 @@ extension ReportRunAnswer {
             let line = Figure(indicator: "", label: "", unit: "", territory: "", value: .null, period: period)
             add(line, cut: "unfinished", code: period)
         }
+        if isDeriving {
+            let line = Figure(indicator: "", label: Self.derivingMark.en, unit: "", territory: "", value: .null)
+            add(line, cut: "deriving", code: "")
+        }
         if let unreadRecords {
             let line = Figure(indicator: "", label: Self.unreadMark.en, unit: "", territory: "", value: .null)
             add(line, cut: "unread", code: String(unreadRecords))
+        }
+        for code in closingTerritories {
+            let label = GapWords.closingOffices([code])?.en ?? ""
+            add(
+                Figure(indicator: "", label: label, unit: "", territory: code, value: .null), cut: "closing", code: code
+            )
         }
         for code in refusedTerritories {
             let label = GapWords.refusedLogs(of: [code])?.en ?? ""

@@ -87,6 +87,17 @@ package struct CancelRequest: PlainRequest, DescribedValue {
     }
 }
 
+/// `POST /v1/records/{number}/restore`.
+package struct RestoreRequest: PlainRequest, DescribedValue {
+    package static let schema = Schema("RestoreRequest", Self.self)
+
+    package var reason: String
+
+    package init(reason: String) {
+        self.reason = reason
+    }
+}
+
 /// `POST /v1/discrepancies/{number}/resolve`: chooses one of the values, or gives a new one.
 package struct ResolveRequest: PlainRequest, DescribedValue {
     package static let schema = Schema("ResolveRequest", Self.self)

@@ -19,7 +19,8 @@ package struct SeatingAnswer: PlainAnswer, DescribedValue {
         }
     }
 
-    /// `restored`, `restoring`, `moving`, `fenced` or `closed`; at the centre also `awaited`, `carried` and `cloned`.
+    /// `restored`, `restoring`, `moving`, `fenced`, `closing` or `closed`; at the centre also `awaited`, `carried` and
+    /// `cloned`.
     package var state: String
     package var sentence: String
     /// Next step for the operator; empty if there is none.

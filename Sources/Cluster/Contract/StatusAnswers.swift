@@ -21,10 +21,12 @@ package struct TerritoryAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var stalledSeconds: UInt64?
     /// Reason why the centre refuses the node's log; absent if it does not.
     @OptionalMember package var refusal: String?
+    /// True if the office is closed, and the centre waits for the node's last entries or its acknowledgement.
+    @OptionalMember package var isClosing: Bool = false
 
     private enum CodingKeys: String, CodingKey {
         case territory, node, state, frontier, backlog, lastContactSeconds, seating, cap = "line_cap", report, seat,
-            stalledSeconds, refusal
+            stalledSeconds, refusal, isClosing = "closing"
     }
 
     package init(
@@ -111,6 +113,8 @@ package struct CentreStatusAnswer: PlainAnswer {
     @OptionalMember package var awaitedVoters: [String] = []
     /// True while the leader proposes nothing, after `esep centre drain`.
     @OptionalMember package var isDraining: Bool = false
+    /// True until the cluster's setup has ended.
+    @OptionalMember package var isInSetup: Bool = false
 
     package init(
         leader: String?, term: UInt64, members: [MemberAnswer], territories: [TerritoryAnswer], level: UInt64?,
@@ -145,6 +149,8 @@ package struct TerritoryStatusAnswer: PlainAnswer {
     @OptionalMember package var level: UInt64?
     /// Addresses of the centre that give no line, while there is none.
     @OptionalMember package var lineFaults: [LineFaultAnswer] = []
+    /// True until the cluster's setup has ended.
+    @OptionalMember package var isInSetup: Bool = false
 
     package init(
         territory: String, last: UInt64, frontier: UInt64, backlog: UInt64, isConnected: Bool, centreAddress: String,
@@ -251,13 +257,15 @@ package struct NodeStatusAnswer: PlainAnswer, DescribedValue {
     /// Disks that have a new number: 2, or 1 while the node's partner is away or behind. Absent without a partner.
     @OptionalMember package var copies: UInt64?
     @OptionalMember package var partner: PartnerAnswer?
+    /// True until the cluster's setup has ended.
+    @OptionalMember package var isInSetup: Bool = false
 
     private enum CodingKeys: String, CodingKey {
         case name, role, territory, cluster, version, state, reason, uptimeSeconds, records, entries, lineBytesRaw,
             lineBytesSent, residentBytes, diskFreeBytes, certificateDays, refusedMessages, health, seating, level,
             highestLevel, upgrade, derivedPercent, derivationPasses, warnings, cap = "line_cap", backup, lineFaults,
             damage, rehearsal,
-            unreadRecords, copies, partner
+            unreadRecords, copies, partner, isInSetup
     }
 
     /// Creates the status of a node in operation. The node sets the other values afterwards.

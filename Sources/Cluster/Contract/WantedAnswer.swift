@@ -133,6 +133,8 @@ package struct WantedAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var silentTerritories: UInt64 = 0
     /// Territories with a refused log. They are no `Gap`, because released clients reject an unknown one.
     @OptionalMember package var refusedTerritories: [String] = []
+    /// Offices that are being closed. Their last cards can still arrive.
+    @OptionalMember package var closingTerritories: [String] = []
     /// Records with conflicting values, except those that the first search names.
     @OptionalMember package var conflicts: [ConflictMark] = []
     /// Senders whose legacy registers are still being loaded.
@@ -152,14 +154,16 @@ extension WantedAnswer {
         var numbers: Set<String> = []
         let searches = searches.sorted { $0.urgency < $1.urgency }.filter { numbers.insert($0.entry.number).inserted }
         let refused = freshness.filter(\.refused).map(\.territory)
-        let canHideSearch = !gaps.isEmpty || needsName || !refused.isEmpty || conflicts.contains(where: \.affectsWanted)
+        let closing = freshness.filter(\.closing).map(\.territory)
+        let lacksLogs = !refused.isEmpty || !closing.isEmpty
+        let canHideSearch = !gaps.isEmpty || needsName || lacksLogs || conflicts.contains(where: \.affectsWanted)
         self.init(
             state: searches.first?.state ?? (leftOut > 0 ? .perhaps : canHideSearch ? .unknown : .noOpenSearch),
             searches: searches)
         isArmed = searches.contains(where: \.isArmed)
         (self.leftOut, self.gaps, self.openLoads, self.needsName) = (leftOut, gaps, openLoads, needsName)
         self.conflicts = conflicts.filter { searches.first?.entry.conflicts.contains($0) != true }
-        refusedTerritories = refused
+        (refusedTerritories, closingTerritories) = (refused, closing)
         silentTerritories = UInt64(freshness.count { $0.isSilent && !$0.refused })
     }
 
@@ -204,7 +208,9 @@ extension WantedAnswer {
     }
 
     /// True if the centre has and can read all data that it should have compared.
-    package var isComplete: Bool { gaps.isEmpty && refusedTerritories.isEmpty && !needsName }
+    package var isComplete: Bool {
+        gaps.isEmpty && refusedTerritories.isEmpty && closingTerritories.isEmpty && !needsName
+    }
 
     /// Creates the first line of one entry; nil if the entry is no open search.
     package init?(_ account: AccountAnswer) {

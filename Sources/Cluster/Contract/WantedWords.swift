@@ -38,6 +38,7 @@ package struct WantedWords: Sendable {
         line.parts += counts + answer.gaps.map { Self.words(for: $0)[language] }
         if answer.needsName { line.parts.append(Self.addName[language]) }
         if let gap = GapWords.refusedLogs(of: answer.refusedTerritories) { line.parts.append(gap[language]) }
+        if let gap = GapWords.closingOffices(answer.closingTerritories) { line.parts.append(gap[language]) }
         if !answer.openLoads.isEmpty { line.parts.append(fill(Self.loading, answer.openLoads.abridged)) }
         if answer.searches.isEmpty, answer.wantedNamesakes > 0 {
             line.parts.append(fill(Self.namesakes, String(answer.wantedNamesakes)))

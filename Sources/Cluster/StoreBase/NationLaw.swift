@@ -190,6 +190,9 @@ package struct NationLaw: Sendable {
         generation += 1
     }
 
+    /// True until a decision ends the cluster's setup.
+    package var isInSetup: Bool { officers.isInSetup }
+
     /// Returns whether the nation's decisions have left a setting on.
     package func isOn(_ setting: Setting) -> Bool {
         switch setting {

@@ -191,8 +191,17 @@ package struct AccessEntry: Hashable, Sendable {
     package static let termsSlot: UInt16 = 1
     /// Action of answer sheets and certificates.
     package static let disclosure = "person.disclose"
+    /// Action of a report that a wanted person has asked for a certificate. The terms name the search.
+    package static let wantedApplicant = "wanted.applicant"
+    /// Action of an officer's decision about a standing. The terms hold the decision.
+    package static let standingDecision = "standing.decide"
+    /// Action of a request for a certificate that waits for such a decision.
+    package static let standingAwaited = "standing.awaited"
+    package static let standingActions: Set<String> = [standingDecision, standingAwaited]
     /// Actions whose search terms can name a person. The terms of other actions are numbers of records and entries.
-    package static let searches: Set<String> = ["journal.show", disclosure, "person.find", "personal.plan"]
+    package static let searches: Set<String> = [
+        "journal.show", disclosure, "person.find", "personal.plan", standingDecision, wantedApplicant,
+    ]
 
     package init(
         officer: String, action: String, subjects: [UInt64], position: UInt64, block: SealedBlock?,

@@ -51,8 +51,11 @@ package struct FiledReports: Hashable, Sendable {
 
     /// Returns the periods for which a form is filed, in the order of their texts.
     package func periods(of form: String) -> [String] {
-        held.values.compactMap(\.first?.report).filter { $0.form == form }.map(\.period).sorted()
+        firstReports.filter { $0.form == form }.map(\.period).sorted()
     }
+
+    /// The first filing of each form and period, in no fixed order.
+    package var firstReports: [FiledReport] { held.values.compactMap(\.first?.report) }
 
     /// Returns true if the report breaks rule V906: filed statistics can change only with a note.
     package func lacksNote(_ report: FiledReport) -> Bool {

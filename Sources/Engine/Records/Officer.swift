@@ -109,6 +109,10 @@ package struct OfficerRegister: Hashable, Sendable {
     /// True if every caller must be an officer. Until a decision says so, the system account on a node's own socket may
     /// use every operation.
     package private(set) var areRequired = false
+    /// True if an officer's own order requires officers, and not only the end of setup.
+    package private(set) var areRequiredByOrder = false
+    /// True until a decision ends setup. No decision makes it true again.
+    package private(set) var isInSetup = true
 
     package init() {}
 
@@ -198,6 +202,9 @@ package struct OfficerRegister: Hashable, Sendable {
     /// Keeps changes that the centre has lost in force at a territory. They do not advance the revision, so the
     /// centre's next change applies.
     package mutating func keep(lost decisions: [Decision]) {
+        if decisions.contains(where: \.endsSetup) { isInSetup = false }
+        let order = decisions.last { !$0.endsSetup && $0.matter.subject == Decision.Matter.endOfSetup.subject }
+        if let order, order.matter.isStrictSetting { apply(order) }
         for decision in decisions {
             guard let lost = decision.officer else { continue }
             let revision = officers[lost.login]?.revision ?? 0
@@ -219,7 +226,9 @@ package struct OfficerRegister: Hashable, Sendable {
         case .authorityReplaced: exposed = Set(officers.values.filter { !$0.credential.isEmpty }.map(\.login))
         case .officerPerson(let login, let mark): persons[login] = mark
         case .officerCertificate(let login, let until): certificateEnds[login] = until
-        case .setting(.requiresOfficers, let isOn): areRequired = isOn
+        case .setting(.requiresOfficers, let isOn):
+            areRequired = isOn
+            if decision.endsSetup { isInSetup = false } else { areRequiredByOrder = isOn }
         default: return
         }
     }

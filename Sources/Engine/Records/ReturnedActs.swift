@@ -91,7 +91,7 @@ extension Decision.Matter {
         case (.senderRegistered(let own), .senderRegistered(let other)):
             own.code == other.code && own.certificate?.id == other.certificate?.id
         case (.senderRevoked(let code, let id), .senderRegistered(let other)):
-            code == other.code && other.certificate.map { id.isEmpty || $0.id == id } ?? false
+            code == other.code && (id.isEmpty || other.certificate?.id == id)
         case (.senderOwes(let own), .senderOwes(let other)): own.code == other.code
         case (.earlierRegister(let own, _), .earlierRegister(let other, _)): own == other
         case (.loadClosed(let own), .loadClosed(let other)): own.sender == other.sender

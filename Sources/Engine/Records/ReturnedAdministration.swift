@@ -20,21 +20,22 @@ package struct ReturnedAdministration: Sendable {
     private var logged: [String: [Logged]] = [:]
 
     package init(returned: [Decision], logged: [(decision: Decision, index: EntryIndex)]) {
-        for one in returned { if let key = one.matter.subject { self.returned[key, default: []].append(one) } }
+        for one in returned { if let key = one.subject { self.returned[key, default: []].append(one) } }
         for (decision, index) in logged { add(decision, at: index) }
     }
 
     /// Notes a decision that the centre has committed.
     package mutating func add(_ decision: Decision, at index: EntryIndex = .max) {
-        if let key = decision.matter.subject { logged[key, default: []].append((decision, index)) }
+        if let key = decision.subject { logged[key, default: []].append((decision, index)) }
     }
 
     /// - Parameters:
     ///   - kept: last entry of the centre's log from before the loss.
     ///   - hasCredential: true if the centre has the password that the decision names.
     package func step(for lost: Decision, after kept: EntryIndex, hasCredential: Bool) -> Step {
-        let key = lost.matter.subject ?? ""
+        let key = lost.subject ?? ""
         let (all, returned) = (logged[key] ?? [], returned[key] ?? [])
+        if lost.endsSetup { return all.isEmpty ? .decide(lost.matter) : .inForce }
         let later = all.filter { $0.index > kept }.map(\.decision)
         let fresh = later.filter { one in !returned.contains(where: one.repeats) }
         let repetition = all.last { $0.decision.repeats(lost) }?.decision
@@ -69,6 +70,9 @@ package struct ReturnedAdministration: Sendable {
 }
 
 extension Decision {
+    /// The end of setup is a subject of its own, because no later setting supersedes it.
+    fileprivate var subject: String? { endsSetup ? Act.endOfSetup : matter.subject }
+
     /// The officer after this decision; nil if it changes no officer.
     package var officer: Officer? { if case .officer(let change) = matter { change.officer } else { nil } }
 

@@ -16,6 +16,15 @@ package struct SenderRegister: Hashable, Sendable {
         package var closedLoad: ClosedLoad?
         /// The official order of the sender's first registration.
         package var act: Decision.Act
+        /// True if the end of setup has registered the sender while its documents were refused. They stay refused until
+        /// the review, because the end of setup loosens no setting.
+        package var isRefused = false
+
+        /// True if the end of setup has registered the sender, and no officer's order has named it since.
+        package var needsReview: Bool { act.number == Decision.Act.endOfSetup }
+
+        /// True if nothing but the sender's cards rests on the registration.
+        package var canBeWithdrawn: Bool { certificates.isEmpty && duties.isEmpty && earlierUntil == nil }
     }
 
     /// A certificate, and the official order that revoked it.
@@ -39,6 +48,10 @@ package struct SenderRegister: Hashable, Sendable {
     package private(set) var senders: [String: Sender] = [:]
     /// The first registered code for each result of `Self.key`.
     private var codes: [String: String] = [:]
+    /// Codes whose registration an order has ever withdrawn.
+    private var withdrawn: Set<String> = []
+    /// Codes of the senders with a legacy register, in ascending order.
+    package private(set) var sendersOfEarlierRegisters: [String] = []
     /// True if documents of unregistered senders are accepted, as they are until a decision refuses them.
     package private(set) var takesUnregistered = true
     /// Number of decisions about legacy registers.
@@ -57,6 +70,19 @@ package struct SenderRegister: Hashable, Sendable {
     /// letters; nil if there is none.
     package func twin(of code: String) -> String? {
         codes.isEmpty || senders[code] != nil ? nil : codes[Self.key(of: code)]
+    }
+
+    /// Returns the codes that the end of setup registers, those with the most cards first. It omits offices, withdrawn
+    /// senders, and the twins of an office, of a registered sender or of a code with more cards.
+    ///
+    /// - Parameter seen: the number of stored cards of each sender.
+    package func codesToRegister(seen: [String: Int], offices: some Sequence<String>) -> [String] {
+        var taken = Set(codes.keys).union(offices.map(Self.key))
+        return seen.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map(\.key).filter { code in
+            guard senders[code] == nil, !withdrawn.contains(code) else { return false }
+            let key = Self.key(of: code)
+            return key.isEmpty || taken.insert(key).inserted
+        }
     }
 
     /// Returns the letters and digits of a code in upper case, and in Latin where they look the same. O counts as 0,
@@ -80,16 +106,8 @@ package struct SenderRegister: Hashable, Sendable {
         uniqueKeysWithValues: zip(
             "АВЕКМНОРСТУХІЈЅҮҺЗΑΒΕΖΗΙΚΜΝΟΡΤΥΧ".unicodeScalars, "ABEKMHOPCTYXIJSYH3ABEZHIKMNOPTYX".unicodeScalars))
 
-    /// Codes of the senders with a legacy register, in ascending order.
-    package var sendersOfEarlierRegisters: [String] {
-        earlierRegisters == 0 ? [] : list.filter { $0.earlierUntil != nil }.map(\.code)
-    }
-
     /// Codes of the senders whose legacy register is not closed, in ascending order.
-    package var openRegisters: [String] {
-        guard earlierRegisters > 0 else { return [] }
-        return senders.values.filter { $0.earlierUntil != nil && $0.closedLoad == nil }.map(\.code).sorted()
-    }
+    package var openRegisters: [String] { sendersOfEarlierRegisters.filter { senders[$0]?.closedLoad == nil } }
 
     /// Open registers that are known to be incomplete.
     package var openLoads: [String] { openRegisters.filter { senders[$0]?.hasOpenedLoad == true } }
@@ -97,7 +115,7 @@ package struct SenderRegister: Hashable, Sendable {
     /// Open registers whose load no decision has opened. They count as loaded, although no decision confirms this.
     package var unconfirmedRegisters: [String] { openRegisters.filter { senders[$0]?.hasOpenedLoad == false } }
 
-    package var closedLoads: [ClosedLoad] { senders.values.compactMap(\.closedLoad).sorted { $0.sender < $1.sender } }
+    package var closedLoads: [ClosedLoad] { sendersOfEarlierRegisters.compactMap { senders[$0]?.closedLoad } }
 
     /// True if the sender's documents must be signed, because the sender has or had a certificate.
     package func isCertified(_ code: String) -> Bool {
@@ -153,8 +171,7 @@ package struct SenderRegister: Hashable, Sendable {
         case .earlierRegister(let code, let until):
             guard senders[code]?.closedLoad == nil else { return }
             addIfNew(code, decision.act)
-            senders[code]?.earlierUntil = until
-            earlierRegisters += 1
+            endEarlierRegister(of: code, before: until)
         case .loadOpened(let code):
             addIfNew(code, decision.act)
             senders[code]?.hasOpenedLoad = true
@@ -163,8 +180,7 @@ package struct SenderRegister: Hashable, Sendable {
             // A repeated closing corrects the coverage, and admits no further cards.
             load.closedOn = min(load.closedOn, senders[load.sender]?.closedLoad?.closedOn ?? load.closedOn)
             senders[load.sender]?.closedLoad = load
-            senders[load.sender]?.earlierUntil = load.until
-            earlierRegisters += 1
+            endEarlierRegister(of: load.sender, before: load.until)
         case .setting(.takesUnregisteredSenders, let isOn): takesUnregistered = isOn
         case .setting(.requiresLoadApproval, let isOn): requiresLoadApproval = isOn
         case .setting(.requiresArticlePrefix, let isOn): requiresArticlePrefix = isOn
@@ -172,9 +188,19 @@ package struct SenderRegister: Hashable, Sendable {
         }
     }
 
+    private mutating func endEarlierRegister(of code: String, before day: Day?) {
+        senders[code]?.earlierUntil = day
+        sendersOfEarlierRegisters = (sendersOfEarlierRegisters.filter { $0 != code } + (day == nil ? [] : [code]))
+            .sorted()
+        earlierRegisters += 1
+    }
+
+    /// Adds a sender. An officer's order also replaces an automatic registration.
     private mutating func addIfNew(_ code: String, _ act: Decision.Act) {
-        guard senders[code] == nil else { return }
-        senders[code] = Sender(code: code, name: "", certificates: [], duties: [], act: act)
+        guard senders[code]?.needsReview != false else { return }
+        var sender = Sender(code: code, name: "", certificates: [], duties: [], act: act)
+        sender.isRefused = sender.needsReview && !takesUnregistered
+        senders[code] = sender
         let key = Self.key(of: code)
         if !key.isEmpty, codes[key] == nil { codes[key] = code }
     }
@@ -191,6 +217,7 @@ package struct SenderRegister: Hashable, Sendable {
 
     private mutating func revoke(_ code: String, _ id: String, _ act: Decision.Act) {
         guard var sender = senders[code] else { return }
+        if id.isEmpty, sender.canBeWithdrawn { return withdraw(code) }
         for place in sender.certificates.indices
         where sender.certificates[place].revoked == nil
             && (id.isEmpty || sender.certificates[place].certificate.id == id)
@@ -198,5 +225,12 @@ package struct SenderRegister: Hashable, Sendable {
             sender.certificates[place].revoked = act
         }
         senders[code] = sender
+    }
+
+    private mutating func withdraw(_ code: String) {
+        senders[code] = nil
+        withdrawn.insert(code)
+        let key = Self.key(of: code)
+        if codes[key] == code { codes[key] = senders.keys.filter { Self.key(of: $0) == key }.min() }
     }
 }

@@ -4,7 +4,7 @@ package struct TerritoryAct: Hashable, Sendable {
     package enum Verb: UInt8, Hashable, Sendable, CaseIterable {
         /// Opens an office before its node joins.
         case added = 1
-        /// Closes an office. The centre ignores its nodes, and its records go to the successor.
+        /// Closes an office and its seats at once, as earlier programs did. Its records go to the successor.
         case retired = 2
         /// Gives an office another node. The centre ignores its earlier nodes, or the one node that `name` names.
         case reseated = 3
@@ -13,15 +13,26 @@ package struct TerritoryAct: Hashable, Sendable {
         case handed = 4
         /// Limits the speed and the hours at which an office's data uses the link.
         case capped = 5
+        /// Closes an office. The centre accepts the log of each of its nodes until `drained` or `abandoned` ends it.
+        case closing = 6
+        /// Ends the log of the seat in `name`, whose node has acknowledged the closure.
+        case drained = 7
+        /// Closes an office if it is still open, and ends all its logs with whatever they have not delivered.
+        case abandoned = 8
+        /// Accepts the log of the seat in `name` again, because its node can have entries that the closure cut off.
+        case resumed = 9
 
         /// The name of the order in the audit log.
         package var action: String {
             switch self {
             case .added: "territory.added"
-            case .retired: "territory.retired"
+            case .retired, .closing: "territory.retired"
             case .reseated: "territory.reseated"
             case .handed: "territory.handed"
             case .capped: "territory.capped"
+            case .drained: "territory.drained"
+            case .abandoned: "territory.abandoned"
+            case .resumed: "territory.resumed"
             }
         }
     }

@@ -20,6 +20,8 @@ package struct AuthorSessionState: Hashable, Sendable {
     package var isConnected = false
     /// Reason why the author is closed; nil otherwise.
     package var closed: String?
+    /// Value of `Welcome.closure`.
+    package var closure: String?
     /// Request for the confirmed numbers that the node has received, sent before the welcome; nil if none is needed.
     package var recovered: RecoveryNotice?
     /// True if the downlink must wait, because the centre recovers confirmed numbers.

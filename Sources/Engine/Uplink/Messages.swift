@@ -16,7 +16,8 @@ package enum UplinkMessage: Hashable, Sendable {
     case downlinkTaken(position: UInt64)
     /// Sent at intervals. `backlog` is the number of the territory's entries without an acknowledgement; the centre
     /// sends 0. `isRestoring` is true while a restored territory may still add earlier entries with their old stamps.
-    case keepAlive(wallMilliseconds: UInt64, backlog: UInt64, isRestoring: Bool = false)
+    /// `hasStopped` is true once the node has stored the closure of its office, and registers nothing more.
+    case keepAlive(wallMilliseconds: UInt64, backlog: UInt64, isRestoring: Bool = false, hasStopped: Bool = false)
     /// National query that a territory forwards for one of its callers. The bytes are opaque here and never stored.
     case question(number: UInt64, bytes: [UInt8])
     /// Answer to the query with this number, in the same session. Never stored.
@@ -83,6 +84,8 @@ package struct Welcome: Hashable, Sendable {
     package var takesSlimBatches: Bool
     /// Reason why the centre discards the batches of this session; nil if it accepts them.
     package var logRefusal: String?
+    /// Closure of the node's office; nil while it is open. The node must stop registering, and send its last entries.
+    package var closure: String?
 
     package init(
         frontier: Frontier, pass: [UInt8], wallMilliseconds: UInt64, windowBytes: UInt32, downlinkLast: UInt64,

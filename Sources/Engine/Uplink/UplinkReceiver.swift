@@ -38,7 +38,7 @@ package struct UplinkReceiver: Sendable {
         /// The territory has stored its downlink up to here.
         case downlinkTaken(UInt64)
         /// The territory's backlog, which is nil after a hello, and whether earlier entries may still follow.
-        case backlogReported(UInt64?, isRestoring: Bool = false)
+        case backlogReported(UInt64?, isRestoring: Bool = false, hasStopped: Bool = false)
         case question(number: UInt64, bytes: [UInt8])
         /// Assign a new seat to the node, or call `refuseSeat`.
         case reseat(Reseat)
@@ -75,6 +75,7 @@ package struct UplinkReceiver: Sendable {
     /// Request for entries of a former log that waits for the cap.
     private var heldRequest: FormerLogRequest?
     private var claim: SeatClaim?
+    private var closure: String?
     private var lastKeepAlive: MessageTimes?
     private var lastHeard: UInt64
     private var lastSent: UInt64
@@ -157,6 +158,7 @@ package struct UplinkReceiver: Sendable {
             frontier: knowledge.frontier, pass: record.current, wallMilliseconds: wallMilliseconds,
             windowBytes: knowledge.windowBytes, downlinkLast: knowledge.downlinkLast, takesSlimBatches: true)
         welcome.logRefusal = knowledge.logRefusal
+        (welcome.closure, closure) = (knowledge.closure, knowledge.closure)
         let asked = knowledge.recovered.map { [Action.sendNotice($0)] } ?? []
         return asked
             + [.welcome(welcome, storing: record), .backlogReported(nil)]
@@ -314,10 +316,14 @@ package struct UplinkReceiver: Sendable {
         case (.streaming, .carried(let piece)): return markSessionTokenUsed() + [.carried(piece)]
         case (.streaming, .downlinkTaken(let position)):
             return markSessionTokenUsed() + taken(position, now: now)
-        case (.streaming, .keepAlive(let wall, let backlog, let isRestoring)):
+        case (.streaming, .keepAlive(let wall, let backlog, let isRestoring, let hasStopped)):
             lastKeepAlive = MessageTimes(sentWall: wall, arrived: now)
+            // An older program ignores the closure in the welcome. Only a refusal stops it.
+            if let closure, !hasStopped, backlog == 0, !isRestoring {
+                return markSessionTokenUsed() + refuse(.retired, closure)
+            }
             return markSessionTokenUsed() + [
-                .backlogReported(min(backlog, UplinkLimits.backlog), isRestoring: isRestoring)
+                .backlogReported(min(backlog, UplinkLimits.backlog), isRestoring: isRestoring, hasStopped: hasStopped)
             ]
         case (.streaming, .question(let number, let bytes)):
             return [.question(number: number, bytes: bytes)]

@@ -60,6 +60,8 @@ package struct UplinkSender: Sendable {
     package private(set) var held: Frontier
     /// True while this node may still add earlier entries with their old stamps. The keep-alives report it.
     package var isRestoring = false
+    /// Closure of the office, from the latest welcome. The role stores it before the first keep-alive leaves.
+    package private(set) var closure: String?
 
     /// Last entry that may be sent now; nil for no limit. The next one waits for an entry of another log.
     package var sendsUpTo: UInt64?
@@ -238,7 +240,10 @@ package struct UplinkSender: Sendable {
     }
 
     private func keepAlive(_ wallMilliseconds: UInt64) -> Action {
-        .send(.keepAlive(wallMilliseconds: wallMilliseconds, backlog: backlog, isRestoring: isRestoring))
+        .send(
+            .keepAlive(
+                wallMilliseconds: wallMilliseconds, backlog: backlog, isRestoring: isRestoring,
+                hasStopped: closure != nil))
     }
 
     /// Notes that part of a message has arrived. On a slow link a long message may take longer than the timeout.
@@ -311,6 +316,7 @@ package struct UplinkSender: Sendable {
         windowBytes = Int(welcome.windowBytes)
         isSlim = welcome.takesSlimBatches
         welcomeRefusal = welcome.logRefusal
+        closure = welcome.closure
         let greeting: [Action] = [
             .keepPass(welcome.pass),
             .welcomed(wallMilliseconds: welcome.wallMilliseconds, downlinkLast: welcome.downlinkLast),

@@ -71,11 +71,13 @@ extension UplinkMessage: FieldList {
         case .downlinkTaken(var position):
             try coder.value(1, &position, "position")
             self = .downlinkTaken(position: position)
-        case .keepAlive(var wallMilliseconds, var backlog, var isRestoring):
+        case .keepAlive(var wallMilliseconds, var backlog, var isRestoring, var hasStopped):
             try coder.value(1, &wallMilliseconds, "time")
             try coder.value(2, &backlog, "backlog")
             try coder.value(3, &isRestoring, "restoring")
-            self = .keepAlive(wallMilliseconds: wallMilliseconds, backlog: backlog, isRestoring: isRestoring)
+            try coder.value(4, &hasStopped, "stopped")
+            self = .keepAlive(
+                wallMilliseconds: wallMilliseconds, backlog: backlog, isRestoring: isRestoring, hasStopped: hasStopped)
         case .question(var number, var bytes):
             try coder.numbered(&number, &bytes)
             self = .question(number: number, bytes: bytes)
@@ -132,6 +134,7 @@ extension Welcome: WireMessage {
         try coder.value(5, &downlinkLast, "downlink")
         try coder.value(6, &takesSlimBatches, "slim batches")
         try coder.value(7, &logRefusal, "refusal")
+        try coder.value(8, &closure, "closure")
     }
 }
 

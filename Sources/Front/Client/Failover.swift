@@ -29,18 +29,12 @@ package enum RetryRule: Sendable {
     /// In no further case, because even a failed attempt can use up an approval or a TOTP code.
     case singleUse
 
-    private static let postedReads: Set<Contract.Operation> = [
-        .findPersons, .checkWanted, .checkWantedList, .findPlate, .searchRecords, .describeRecords, .searchJournal,
-        .runReport, .runQuery,
-        .listQueryCards, .planPersonal,
-    ]
-    private static let singleUses: Set<Contract.Operation> = [
-        .signIn, .decideApproval, .changeOfficer, .changeOfficers, .resetOwnPassword,
-    ]
-
     package init(_ operation: Contract.Operation) {
-        let isRead = operation.row.method == .get || Self.postedReads.contains(operation)
-        self = isRead ? .read : Self.singleUses.contains(operation) ? .singleUse : .write
+        switch operation.row.effect {
+        case .reads: self = .read
+        case .writes: self = .write
+        case .writesOnce: self = .singleUse
+        }
     }
 
     func allowsRetry(after problem: ProblemAnswer) -> Bool {

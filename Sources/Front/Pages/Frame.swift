@@ -20,6 +20,8 @@ package struct Frame: Sendable {
     package var unreadable: [String] = []
     /// True while this node lacks records of its territory.
     package var isRebuilding = false
+    /// True until the cluster's setup has ended.
+    package var isInSetup = false
 
     /// Line to the centre that is down.
     package struct LineCut: Hashable, Sendable {
@@ -64,7 +66,7 @@ package struct Frame: Sendable {
             <!doctype html>
             <html lang="\(language.rawValue)"><head>\(head(title))</head><body>
             <a class="skip" href="#content">\(text(Self.skip))</a>
-            \(topBar)\(navigation)\(strip)
+            \(topBar)\(navigation)\(setupBanner, if: isInSetup)\(strip)
             <main id="content" tabindex="-1">
             \(incompleteNotice, if: isIncomplete)\(rebuildingNotice, if: isRebuilding)\(unreadableNotices)\(content)
             </main>\(idleNotice)</body></html>
@@ -144,6 +146,10 @@ package struct Frame: Sendable {
             <p hidden>\(text(Self.hasEnded)) <a href="\(path)/sign-in" target="_blank">\(text(SignInPage.title))</a></p>
             </div>
             """
+    }
+
+    private var setupBanner: HTML {
+        "<aside class=\"setup\"><div class=\"wide\"><p>\(text(SetupWords.running))</p></div></aside>"
     }
 
     private var incompleteNotice: HTML { "<p class=\"remark warn\">\(text(Self.incomplete))</p>" }

@@ -9,6 +9,9 @@ package protocol Page: Sendable {
     var path: String { get }
     /// Operations that the page needs. Only an officer whose role may use all of them can open the page.
     var operations: [Contract.Operation] { get }
+    /// Operations that the forms need which are sent to this page. A page declares them if they need the centre and
+    /// the page itself does not, or if a territory forwards them for fewer roles.
+    var formOperations: [Contract.Operation] { get }
     /// Entry of the main menu; nil for a page without one.
     var menu: MenuEntry? { get }
     /// Answers a GET.
@@ -18,6 +21,7 @@ package protocol Page: Sendable {
 }
 
 extension Page {
+    package var formOperations: [Contract.Operation] { operations }
     package var menu: MenuEntry? { nil }
 
     package func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply { try await show(visit) }

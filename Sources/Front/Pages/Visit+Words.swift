@@ -31,15 +31,17 @@ extension Visit {
         return day(Day(milliseconds: milliseconds)) + " " + clock
     }
 
-    /// Returns a form that this session may submit.
+    /// Returns a form that this session may submit, or the reason why the form would fail at this node.
     ///
     /// - Parameters:
     ///   - path: page that gets the form, after the language.
     ///   - sendsFiles: true if the form has a field for files.
     package func form(to path: String, sendsFiles: Bool = false, _ content: HTML) -> HTML {
-        """
-        <form method="post" action="\(link(path))"\(" enctype=\"multipart/form-data\"", if: sendsFiles) novalidate>\
-        <input type="hidden" name="form-token" value="\(formToken)">\(content)</form>
-        """
+        let form: HTML = """
+            <form method="post" action="\(link(path))"\(" enctype=\"multipart/form-data\"", if: sendsFiles) novalidate>\
+            <input type="hidden" name="form-token" value="\(formToken)">\(content)</form>
+            """
+        let segments = path.prefix { $0 != "?" && $0 != "#" }.split(separator: "/").map(String.init)
+        return offering(form, needing: PageMatch.find(segments)?.page.formOperations ?? [])
     }
 }

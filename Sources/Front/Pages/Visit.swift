@@ -17,6 +17,7 @@ package struct Visit: Sendable {
     /// Name of the session. Only the session that asked for an answer about persons may open it. No page shows it.
     package var session = ""
     package var node: any Asking
+    package var centre = CentreAccess()
     /// Forms that officers have begun at this node.
     package var unsent = UnsentForms()
     /// Files that officers have loaded at this node.

@@ -10,6 +10,10 @@ package struct AccessGate: Hashable, Sendable {
     package var territory: String?
     /// Territory whose node has forwarded the request; nil if the caller is connected to this node.
     package var forwarder: String?
+    /// True until setup ends. Afterwards, settings and operators stay guarded while officers are optional.
+    package var isInSetup = true
+    /// True if the system account on this node's socket may register documents, because the territory has no registrar.
+    package var letsSystemAccountRegister = false
 
     package enum Asker: Hashable, Sendable {
         case officer(KnownOfficer)
@@ -45,13 +49,17 @@ package struct AccessGate: Hashable, Sendable {
         if case .officer(let officer) = asker { return try right(to: operation, of: officer) }
         guard areOfficersRequired else {
             guard asker == .systemAccount || !operation.row.scope.isOperators else { throw .operatorOnly }
-            return Grant(.nation)
+            // `ApprovalRules` decides which of these requests wait for two operators.
+            let isGuarded = !isInSetup && [.changeConfig, .changeOfficer, .changeOfficers].contains(operation)
+            return Grant(.nation, isGuarded ? [.secondOfficer] : [])
         }
         if let grant = AccessTable.grant(of: operation, for: nil) { return grant }
-        // The services that write the public site and feed databases run under this account. Operators do not see the
-        // nation's figures.
-        if asker == .systemAccount, [.listReports, .listDueReports, .runReport, .feedFacts].contains(operation) {
+        // The service that writes the public site runs under this account. Operators do not see the nation's figures.
+        if asker == .systemAccount, [.listReports, .listDueReports, .runReport].contains(operation) {
             return Grant(.nation)
+        }
+        if asker == .systemAccount, operation == .submitDocuments, letsSystemAccountRegister {
+            return Grant(.territory)
         }
         // Only the centre's own nodes vouch for an operator, because a territory's node could name any officer.
         let isOperator =
@@ -65,31 +73,23 @@ package struct AccessGate: Hashable, Sendable {
     func right(to operation: Contract.Operation, of officer: KnownOfficer) throws(ProblemAnswer) -> Grant {
         let own =
             officer.sender == nil
-            ? AccessTable.grant(of: operation, for: officer.role) : AccessTable.grantOfProgram(for: operation)
+            ? AccessTable.grant(of: operation, for: officer.role)
+            : AccessTable.grantOfToken(for: operation, of: officer.role)
         guard let grant = own else {
             guard let sender = officer.sender else { throw .lacksRight(officer.role, operation) }
             // A program may also do what everybody may.
-            guard let open = AccessTable.grant(of: operation, for: nil) else { throw .onlyOfSender(sender) }
+            guard let open = AccessTable.grant(of: operation, for: nil) else {
+                throw officer.role == .analyst ? ProblemAnswer.onlyFeedsAndFigures : .onlyOfSender(sender)
+            }
             return open
         }
         if grant.reach == .territory, let territory, territory != officer.territory {
             throw .otherTerritory(territory, officer.territory)
         }
-        // A right of everybody needs no proof of who asks.
-        let isOpen = AccessTable.grant(of: operation, for: nil) != nil
-        if forwarder != nil, officer.pass == nil, !isOpen, needsPass(grant, officer.role) { throw .lacksPass }
+        guard forwarder != nil, officer.pass == nil else { return grant }
+        // A program reaches only the documents of its sender.
+        if officer.sender == nil, operation.needsPass(of: officer.role) { throw .lacksPass }
         return grant
-    }
-
-    /// True if a territory's node must attach the officer's pass. The node's certificate proves only the territory. The
-    /// pass proves that the officer has signed in at the centre.
-    private func needsPass(_ grant: Grant, _ role: OfficerRole) -> Bool {
-        switch grant.reach {
-        case .territory: false
-        // With a new password the node could sign in as this officer, and use the role in the whole nation.
-        case .own: role != .registrar
-        case .nation, .cluster, .found, .decided: true
-        }
     }
 }
 
@@ -100,8 +100,12 @@ extension ProblemAnswer {
 
     /// Returns the problem for a caller who has not signed in, or whose system account does not have the right.
     static func needsOfficer(_ operation: Contract.Operation) -> ProblemAnswer {
-        NodeError(
-            .notSignedIn, "Only an officer who has signed in may \(operation.row.deed). Nothing was done.",
+        // Commands replace the remedy, so the advice for jobs is part of the sentence.
+        let forJobs: Sentence = " A scheduled feed needs an analyst's token: `esep officer token LOGIN`."
+        return NodeError(
+            .notSignedIn,
+            "Only an officer who has signed in may \(operation.row.deed). Nothing was done."
+                + (operation == .feedFacts ? forJobs : ""),
             remedy: "Sign in with `esep sign-in LOGIN` or POST /v1/sign-in, then repeat the request."
         ).problem
     }
@@ -128,6 +132,11 @@ extension ProblemAnswer {
             remedy: "Sign in as an officer for other requests."
         ).problem
     }
+
+    fileprivate static let onlyFeedsAndFigures = NodeError(
+        .forbidden, "This token only reads feeds and figures. Nothing was done.",
+        remedy: "Sign in as an officer for other requests."
+    ).problem
 
     fileprivate static func otherTerritory(_ here: String, _ own: String) -> ProblemAnswer {
         NodeError(

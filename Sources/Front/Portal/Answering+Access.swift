@@ -35,9 +35,13 @@ extension Answering {
     }
 
     private func judged(_ question: Question) throws(ProblemAnswer) -> Admitted {
+        let officers = node.officers
+        let isAccountlessRegistrar =
+            question.call.operation == .submitDocuments && question.asker == .systemAccount
+            && officers.letsSystemAccountRegister
         let gate = AccessGate(
-            areOfficersRequired: node.officers.areRequired, territory: territory,
-            forwarder: question.call.caller.territory)
+            areOfficersRequired: officers.areRequired, territory: territory, forwarder: question.call.caller.territory,
+            isInSetup: officers.isInSetup, letsSystemAccountRegister: isAccountlessRegistrar)
         var question = question
         let grant = try gate.grant(of: question.neededRight, to: question.asker) { () throws(ProblemAnswer) in
             let reasons = try question.reasons()
@@ -45,10 +49,10 @@ extension Answering {
             return reasons
         }
         question.call.caller.sender = question.officer?.sender
-        question.call.caller.role = question.officer?.role
+        question.call.caller.role = isAccountlessRegistrar ? .registrar : question.officer?.role
         question.call.caller.reach =
             switch grant.reach {
-            case .territory: .territory(question.officer?.territory ?? "")
+            case .territory: .territory(question.officer?.territory ?? territory ?? "")
             case .found: .found
             case .decided: .decided
             case .nation, .cluster, .own: .nation
@@ -61,19 +65,13 @@ extension Answering {
     func requireCurrentOfficer(of question: Question, isForwarded: Bool) throws(ProblemAnswer) {
         let operation = question.call.operation
         guard let officer = question.officer, AccessTable.grant(of: operation, for: nil) == nil,
-            !Self.openDuringRecovery.contains(operation)
+            !operation.has(.isOpenDuringRecovery)
         else { return }
         // A follower has checked its own socket before it forwards the request.
         let isLocal = isForwarded ? question.call.caller.territory == nil : question.isOperator
         if officer.role == .operator, isLocal { return }
         do throws(NodeError) { try node.requireCurrentOfficers() } catch { throw error.problem }
     }
-
-    /// Monitoring, and the exchange of bundles that brings the lost decisions back.
-    private static let openDuringRecovery: Set<Contract.Operation> = [
-        .showStatus, .showNode, .checkCluster, .listMembers, .listTerritories, .listBundles, .importBundle,
-        .receiptOfBundle,
-    ]
 
     /// Stores the request and throws its number if a second officer must agree first. Only the centre's leader calls
     /// this, before it does anything.

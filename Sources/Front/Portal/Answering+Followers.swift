@@ -3,14 +3,9 @@ import NodeBase
 
 /// Reads that any member of the centre serves from its own store.
 extension Answering {
-    /// Operations whose handlers need only replicated state and `CentreActs`, and audit no individual person.
-    private static let countedByFollowers: Set<Contract.Operation> = [
-        .runReport, .runQuery, .listQueryCards, .countAccounts, .listReconciliation,
-    ]
-
     /// Returns nil if the request must be forwarded to the leader.
     func answerAtFollower(_ question: Question) async -> Reply? {
-        guard Self.countedByFollowers.contains(question.call.operation) else { return nil }
+        guard question.call.operation.has(.isCountedByFollowers) else { return nil }
         return await node.readAtFollower { () async -> Reply? in
             do throws(ProblemAnswer) {
                 return try await answerWithCurrentRights(question)

@@ -91,16 +91,3 @@ extension NodeError {
     fileprivate static let registersNotAsked = NodeError(
         .noLine, "There is no connection to the centre, so the national registers were not asked.")
 }
-
-extension Contract.Operation {
-    /// True if the operation only reads, so that a caller can repeat it after any failure.
-    var isRead: Bool {
-        row.method == .get
-            || [
-                .findPersons, .checkWanted, .checkWantedList, .runQuery, .listQueryCards, .searchJournal,
-                .disclosePerson, .certifyPerson,
-                .planPersonal,
-            ]
-            .contains(self)
-    }
-}

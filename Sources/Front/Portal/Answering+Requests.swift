@@ -12,7 +12,8 @@ extension Answering {
         let officer = question.officer
         let api = PageNode(
             answering: self, officer: officer, language: language,
-            systemAccount: officer == nil && question.isOperator ? question.call.caller.officer : nil)
+            systemAccount: officer == nil && question.isOperator ? question.call.caller.officer : nil,
+            isOnSocket: question.isOperator)
         // Another node describes the request itself. Its queries must not get the rights of this node.
         let isLocal = question.call.caller.territory == nil
         let all: [ApprovalAnswer] = isLocal ? try await api.list(.listApprovals) : []

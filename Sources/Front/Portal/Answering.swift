@@ -46,8 +46,7 @@ package struct Answering: Sendable {
                 guard isLocal else { throw NodeError.exportOverNetwork.problem }
             }
             if row.takesBasisInQuery { try await requireBasis(question.call) }
-            if [.showStatus, .showDesk].contains(question.call.operation), !isForwarded, await node.asksLeader() {
-                // The leader knows the state of all nodes. Without a leader, this node answers from its own knowledge.
+            if row.traits.contains(.prefersLeader), !isForwarded, await node.asksLeader() {
                 do throws(ProblemAnswer) { return try await forward(question) } catch {}
             }
             if !row.traits.contains(.needsNoLeader), await node.asksLeader() {
@@ -58,20 +57,19 @@ package struct Answering: Sendable {
             if !isTerritory, !isForwarded, question.call.operation == .feedFacts {
                 return try await answerFeed(question)
             }
-            if isTerritory, [.findPersons, .checkWanted].contains(question.call.operation) {
-                return await findPersons(question)
-            }
             if isTerritory, question.call.operation == .checkWantedList { return await checkList(question) }
-            if isTerritory, [.runQuery, .listQueryCards].contains(question.call.operation) {
-                return try await query(question)
-            }
+            if isTerritory, row.traits.contains(.fallsBackToOwnCards) { return await findPersons(question) }
+            // The local mode of a posted query is in its body. That of the findings is a parameter, and is read below.
+            if isTerritory, row.traits.contains(.hasLocalMode), row.method == .post { return try await query(question) }
             if isTerritory, question.call.operation == .listLimitations {
                 // Only the centre knows whether another office has ended a search.
                 let (reply, outage) = await forwardRead(question)
-                if outage == nil { return reply }
+                let isSignedInOffline = reply.status == 401 && question.officer.map { $0.pass == nil } == true
+                if outage == nil, !isSignedInOffline { return reply }
             }
             let isHeld = question.call.operation == .listFindings && question.call.query["held"] == "true"
             if row.scope == .centre, isTerritory, !isHeld { return try await forward(question) }
+            if let reply = try await answerForOfficer(question) { return reply }
             // A starting node can have applied its recovery during the wait for a leader.
             try requireCurrentOfficer(of: question, isForwarded: isForwarded)
             try await requireSecondOfficer(for: admitted)
@@ -88,7 +86,7 @@ package struct Answering: Sendable {
     var isTerritory: Bool { territory != nil }
 
     private func isRebuilding(for question: Question) -> Bool {
-        isTerritory && Operation.readingRecords.contains(question.call.operation) && node.condition.lacksRecords
+        isTerritory && !question.call.operation.has(.needsNoRecords) && node.condition.lacksRecords
     }
 
     /// Throws if a query for personal data has no basis or purpose, and a decision of the centre requires them.
@@ -117,7 +115,7 @@ package struct Answering: Sendable {
             let (answer, unreadable) = try await handlers.answerSkippingDamage(question.call)
             var reply = Reply(
                 await completed(answer, question), status: question.row.status, copies: node.condition.copies)
-            reply.isIncomplete = Operation.readingRecords.contains(question.call.operation) && node.hasUnreadRecords
+            reply.isIncomplete = !question.call.operation.has(.needsNoRecords) && node.hasUnreadRecords
             reply.isRebuilding = isRebuilding(for: question)
             if !unreadable.isEmpty { reply.unreadable = unreadable.joined(separator: ", ") }
             return reply

@@ -150,12 +150,17 @@ package enum Forwarding {
         let key: ForwardedClients.Key?
         do throws(ProblemAnswer) {
             let (asked, claim, ticket) = try Self.question(bytes, from: asker)
-            // The documents of a territory arrive with its log, and only the centre's own nodes speak for operators.
-            if case .territory = asker, asked.row.method != .get, asked.row.scope != .centre { throw .operatorOnly }
             question = asked
             key = ticket.map { ForwardedClients.Key(asker: asker, ticket: $0) }
             try await answering.asked { () async throws(NodeError) in
                 try await identify(&question, claim, by: answering.node.officers)
+            }
+            // The documents of a territory arrive with its log, and only the centre's own nodes speak for operators.
+            // `AccessGate` demands the pass of an officer for whom a territory forwards more.
+            if case .territory = asker, asked.row.method != .get, asked.row.scope != .centre,
+                !question.isForwardedForOfficer
+            {
+                throw .operatorOnly
             }
         } catch {
             return Self.bytes(.problem(error))

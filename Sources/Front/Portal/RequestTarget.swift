@@ -6,7 +6,7 @@ package struct RequestTarget: Hashable, Sendable {
     package var segments: [String] = []
     /// Query parameters. If one is given twice, the first counts.
     package var query: [String: String] = [:]
-    /// Names of the parameters that were given again with another value.
+    /// Names of the parameters that were given more than once.
     private var repeated: Set<String> = []
 
     /// Returns nil if an escape is invalid.
@@ -21,21 +21,42 @@ package struct RequestTarget: Hashable, Sendable {
             guard let name = PercentCoding.decode(sides[0], plusIsSpace: true),
                 let value = PercentCoding.decode(sides.count > 1 ? sides[1] : "", plusIsSpace: true)
             else { return nil }
-            if query[name] == nil { query[name] = value } else if query[name] != value { repeated.insert(name) }
+            if query[name] == nil { query[name] = value } else { repeated.insert(name) }
         }
     }
 
-    /// Returns the value of a `Warning` header that names the parameters which an operation ignores; nil without any.
-    /// It repeats no value, because a value can be personal data.
+    /// Reason why an operation would ignore a parameter.
+    enum Fault {
+        case unknown, repeated
+        /// The value is none of these.
+        case outside(String)
+    }
+
+    /// Returns the parameters that an operation would ignore, without their values, which can be personal data.
+    ///
+    /// - Parameter others: names that are known, although the row does not declare them.
+    func faults(for row: OperationRow, beside others: [String] = []) -> [(name: String, fault: Fault)] {
+        query.sorted { $0.key < $1.key }.compactMap { name, value in
+            let known = row.query.first { $0.name == name }
+            guard known != nil || others.contains(name) else {
+                return (String(PercentCoding.encode(name).prefix(Self.nameBytes)), .unknown)
+            }
+            if let choices = known?.choices, !choices.isEmpty, !choices.contains(value) {
+                return (name, .outside(choices.joined(separator: ", ")))
+            }
+            return repeated.contains(name) ? (name, .repeated) : nil
+        }
+    }
+
+    /// Returns the value of a `Warning` header that names the parameters which a read ignores; nil without any.
     package func warning(for row: OperationRow) -> String? {
-        let faults = query.sorted { $0.key < $1.key }.compactMap { name, value -> String? in
-            guard let known = row.query.first(where: { $0.name == name }) else {
-                return "unknown query parameter \(PercentCoding.encode(name).prefix(Self.nameBytes))"
+        guard row.effect == .reads else { return nil }
+        let faults = faults(for: row).map { name, fault in
+            switch fault {
+            case .unknown: "unknown query parameter \(name)"
+            case .repeated: "every \(name) after the first"
+            case .outside(let choices): "\(name), which must be \(choices.replacing(", ", with: " or "))"
             }
-            if !known.choices.isEmpty, !known.choices.contains(value) {
-                return "\(name), which must be \(known.choices.joined(separator: " or "))"
-            }
-            return repeated.contains(name) ? "every \(name) after the first" : nil
         }
         guard !faults.isEmpty else { return nil }
         let rest = faults.count > Self.namedFaults ? ["\(faults.count - Self.namedFaults) more"] : []

@@ -81,6 +81,10 @@ struct Responder: Sendable {
             name = operation?.id ?? name
             let (caller, officer) = try await identify(operation, request, context)
             let body = try await body(of: request, context, operation, officer)
+            if let operation {
+                try StrayInput.refuse(in: address, of: operation)
+                try StrayInput.refuse(in: body, of: operation)
+            }
             switch found {
             case .success(let match) where match.operation == .signIn:
                 return Response(
@@ -164,12 +168,14 @@ struct Responder: Sendable {
     private func documents(_ request: Request, target: String, _ context: PortalContext) async throws -> Response {
         // Most programs send no query.
         let hasQuery = target.utf8.contains(UInt8(ascii: "?"))
-        guard let query: [String: String] = hasQuery ? RequestTarget(target)?.query : [:] else {
+        let address = hasQuery ? RequestTarget(target) : nil
+        guard address != nil || !hasQuery else {
             return Response(.problem(.invalid("The path has an invalid escape.")))
         }
-        let asked = ServiceCall(.submitDocuments, query: query, caller: Caller(officer: ""))
+        let asked = ServiceCall(.submitDocuments, query: address?.query ?? [:], caller: Caller(officer: ""))
         do throws(ProblemAnswer) {
             var question = try await admitted(asked, request, context)
+            if let address { try StrayInput.refuse(in: address, of: .submitDocuments) }
             // `headers[.contentType]` joins all fields of this name, which takes longer.
             let type = request.headers[values: .contentType].first ?? ""
             guard type.lowercased().hasPrefix("application/json") else {

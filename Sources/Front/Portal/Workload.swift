@@ -14,26 +14,15 @@ enum Workload {
 }
 
 extension Contract.Operation {
-    private static let checks: Set<Self> = [.findPersons, .checkWanted, .findPlate]
-    private static let monitoring: Set<Self> = [.showStatus, .showNode, .checkCluster, .showDesk]
-    private static let lists: Set<Self> = [
-        .listRecords, .searchRecords, .listUnsent, .listDiscrepancies, .listProceedings, .listAccounts, .listFindings,
-        .listPersonal, .planPersonal, .listLimitations, .listHeld, .checkWantedList,
-    ]
-    /// Long reads that record their progress or their delivery.
-    private static let deliveries: Set<Self> = [.openBox, .exportRecords, .feedFacts]
-
     var workload: Workload {
-        if Self.checks.contains(self) { return .checks }
-        if row.traits.contains(.isLong) { return .counts }
-        if Self.lists.contains(self) { return .lists }
-        return Self.monitoring.contains(self) ? .monitoring : .short
+        if has(.isCheck) { return .checks }
+        if has(.isLong) { return .counts }
+        if has(.isList) { return .lists }
+        return has(.isMonitoring) ? .monitoring : .short
     }
 
     var isHeavy: Bool { [.lists, .counts].contains(workload) }
 
     /// True if the work ends when the client leaves. Such an operation writes only audit log entries.
-    var isInterruptible: Bool {
-        Self.lists.contains(self) || row.traits.contains(.isLong) && isRead && !Self.deliveries.contains(self)
-    }
+    var isInterruptible: Bool { isHeavy && isRead && !has(.recordsDelivery) }
 }

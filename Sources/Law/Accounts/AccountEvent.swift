@@ -59,6 +59,8 @@ package struct AccountClaim: Hashable, Sendable {
     package var named: NamedCard?
     /// Later cards that cause the claim together.
     package var followUps: [FollowUp] = []
+    /// The penalty whose execution the later card reports. The last day of the entry follows from that card's day.
+    package var execution: PenaltyExecution?
     /// Stamp of the first version of the record that opened the entry; nil for a record without corrections.
     package var opened: Stamp?
     /// Stamp of the correction after which the record made the claim no longer. The entry is cancelled since then.
@@ -73,9 +75,17 @@ package struct AccountClaim: Hashable, Sendable {
         package var kind: String
         package var condition: Condition
         package var isOptional: Bool
+        var penalty: PenaltyTerms?
+
+        /// Returns the standing of a card that satisfies the condition with these values.
+        package func holding(_ values: Values, in context: ConditionContext) -> Standing {
+            penalty?.execution(of: values, in: context).map(Standing.imposes) ?? .holds
+        }
 
         package enum Standing: Hashable, Sendable {
             case holds
+            /// The condition holds, and the card imposes the penalty whose execution the claim reports.
+            case imposes(PenaltyExecution)
             /// The condition held until the card was corrected or cancelled. An entry that rests on it is cancelled.
             case held(until: Stamp)
             case fails

@@ -41,15 +41,17 @@ package struct AccountRules: Sendable {
             let named = rule.named.map { other in
                 AccountClaim.NamedCard(
                     name: values.text(other.reference) ?? "", kind: other.kind, condition: other.condition,
-                    isOptional: other.isOptional)
+                    isOptional: other.isOptional, penalty: other.penalty)
             }
+            let execution = rule.penalty?.execution(of: values, in: context)
             return AccountClaim(
                 scope: AccountScope(type: type.code, key: key), effect: rule.effect.ofEvent, state: state, who: who,
-                day: day, until: rule.lastDay(from: day, values, context), act: rule.act.flatMap(values.day),
+                day: day, until: execution?.lastDay ?? rule.lastDay(from: day, values, context),
+                act: rule.act.flatMap(values.day),
                 named: named,
                 followUps: rule.followUps.map {
                     AccountClaim.FollowUp($0, of: record.reference, record.values)
-                })
+                }, execution: rule.followUps.isEmpty ? nil : execution)
         }
 
         /// True if a card that names nobody has a text without a digit, such as `б/н`, in place of a case number. Many

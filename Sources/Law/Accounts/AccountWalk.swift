@@ -35,7 +35,7 @@ struct AccountWalk {
     /// in force months later.
     private var early: [AccountEvent] = []
     /// Number of months that such an appeal can take. An earlier release can be from another case of the person.
-    private static let appealMonths = 3
+    static let appealMonths = 3
 
     /// - Parameter events: in the order of `AccountEvent.isBefore`.
     init(through events: [AccountEvent], type: AccountType) {

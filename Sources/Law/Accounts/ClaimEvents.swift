@@ -46,6 +46,14 @@ extension AccountClaim {
             hasher.combine(common)
         }
 
+        /// The search for the later cards. It is the same for all rules about cards that name this record.
+        fileprivate var search: FollowUp {
+            guard case .reference = rule.link else { return self }
+            var search = self
+            search.rule = AccountRule.FollowUp(kind: rule.kind, link: rule.link, condition: .always, day: 0)
+            return search
+        }
+
         /// Returns the first card that causes the claim, with the day of the effect; nil if there is none.
         ///
         /// - Parameter first: the first day that the effect can have.
@@ -217,10 +225,11 @@ package func accountEvents(
     var known: [AccountClaim.FollowUp: [FollowUpCard]] = [:]
     for claim in claims {
         let opened = claim.opened ?? stamp
-        var end = claim.withdrawn
+        var (end, execution) = (claim.withdrawn, claim.execution)
         if let named = claim.named {
             switch try standing(named) {
             case .holds: break
+            case .imposes(let penalty): execution = penalty
             case .held(let until) where claim.effect == .open: end = min(end ?? until, until)
             case .held, .fails: continue
             }
@@ -229,11 +238,12 @@ package func accountEvents(
         for followUp in claim.followUps {
             // Rules for several accounts ask for the same cards.
             let cards: [FollowUpCard]
-            if let held = known[followUp] {
+            let search = followUp.search
+            if let held = known[search] {
                 cards = held
             } else {
-                cards = try followUps(followUp)
-                known[followUp] = cards
+                cards = try followUps(search)
+                known[search] = cards
             }
             if cards.isEmpty {
                 cause = nil
@@ -248,13 +258,18 @@ package func accountEvents(
             if cause == nil { break }
         }
         if cause == nil, !claim.followUps.isEmpty { continue }
+        var (day, until) = (cause?.day ?? claim.day, claim.until)
+        if let execution {
+            // A fine can be paid before the decision comes into force.
+            (day, until) = (max(day, claim.day), execution.reported(on: day).lastDay)
+        }
         for (place, holder) in try claim.holders(until: end, slot: slot, partiesOf: partiesOf).enumerated() {
             let ended = [holder.left, end].compactMap(\.self).min().map { max($0, opened) }
             // An entry has the number of the card that opens it.
             let source = claim.effect == .open ? basis : cause?.card.number ?? basis
             let event = AccountEvent(
                 scope: claim.scope, effect: claim.effect, state: claim.state, concerns: holder.concerns,
-                day: cause?.day ?? claim.day, until: claim.until, basis: source, part: 0,
+                day: day, until: until, basis: source, part: 0,
                 stamp: ended ?? max(stamp, cause?.card.stamp ?? stamp), isCancelled: isCancelled || ended != nil,
                 act: claim.act)
             events.append(

@@ -27,6 +27,8 @@ enum CardSource: Sendable {
     case caseNumber
     /// Number under which the subject of the life was registered.
     case registrationNumber
+    /// Number of an earlier case of the run. The field is left out if the life knows none.
+    case earlierCase
     /// Number of a paper, unique in the run.
     case paperNumber
     case articles
@@ -39,6 +41,9 @@ enum CardSource: Sendable {
     /// A drawn word of this list. A word that is listed twice is drawn twice as often. A code field uses only words of
     /// its code list.
     case oneOf([String])
+    /// Like `oneOf`, among the codes whose attribute names an article of the card, or the code in the field that has
+    /// the attribute's name. The field is left out if no code fits.
+    case fitting(attribute: String, [String])
     case count(LifeCount)
     /// Amount in hundredths of tenge.
     case amount

@@ -128,6 +128,10 @@ struct CardWriter {
             return
         }
         if case .recipe(.marks) = leaf.source { return writeMarks(leaf, with: given) }
+        if case .recipe(.fitting(let attribute, let words)) = leaf.source {
+            // A fault can replace the code that the given one refines.
+            return writeFitting(leaf, by: attribute, among: given.map { [$0] } ?? words)
+        }
         if let given { return code(leaf, given) }
         switch leaf.source {
         case .recipe(let source): write(leaf, from: source)
@@ -154,6 +158,7 @@ struct CardWriter {
             write(leaf, isEvent && fault == .datesReversed ? card.day.adding(days: 3) : day(moment))
         case .caseNumber: line.text(leaf.key, life.caseNumber)
         case .registrationNumber: line.text(leaf.key, life.caseNumber + "-r")
+        case .earlierCase: if let number = life.earlierCase { line.text(leaf.key, number) }
         case .paperNumber: line.text(leaf.key, world.letteredNumber(card.number))
         case .articles: writeArticles(leaf)
         case .severity: if let severity = charges.first?.severity { code(leaf, severity) }
@@ -311,6 +316,13 @@ extension CardWriter {
             codes.append((leaf.field.path, mark))
         }
         line.closeArray()
+    }
+
+    private mutating func writeFitting(_ leaf: CardShape.Leaf, by attribute: String, among words: [String]) {
+        guard let list = leaf.field.codeList.flatMap(world.edition.codeList) else { return }
+        let stated = codes.first { $0.path == attribute }.map { [$0.code] } ?? charges.map(article(of:))
+        let fitting = words.filter { list.code($0)?.attribute(attribute).contains(where: stated.contains) == true }
+        if !fitting.isEmpty { code(leaf, fitting[numbers.below(fitting.count)]) }
     }
 
     private mutating func writeReference(_ leaf: CardShape.Leaf) {

@@ -10,6 +10,8 @@ package struct DocumentGenerator: Sendable {
     /// Separate random numbers for faults. So the lines between faults are the same with and without faults.
     private var faultRandom: SeededRandom
     private var decks: [ArticleDeck]
+    private var year: YearHistories?
+    private var histories: HistoryPlanner
     private var state: LifeState?
     /// Cards of the current life that are not yet written, the next one last.
     private var planned: [PlannedCard] = []
@@ -42,6 +44,8 @@ package struct DocumentGenerator: Sendable {
         }
         self.world = world
         decks = world.decks
+        year = world.year
+        histories = HistoryPlanner(world: world)
         drawn = [Int](repeating: 0, count: world.faults.count + 1)
         random = SeededRandom(seed: settings.seed, stream: world.stream)
         faultRandom = SeededRandom(seed: settings.seed, stream: ~world.stream)
@@ -58,7 +62,9 @@ package struct DocumentGenerator: Sendable {
     package mutating func next(into buffer: inout [UInt8]) -> GeneratedLine? {
         guard written < count else { return nil }
         let lastLife = lives + Self.searchLimit
-        while planned.isEmpty, lives < lastLife { plan() }
+        while planned.isEmpty, lives < lastLife {
+            if year == nil { plan() } else { planYear() }
+        }
         guard let state, let card = planned.popLast() else { return nil }
         let fault = drawFault(for: card, in: state)
         if case .rule(let broken) = fault, let echo = broken.echo, let earlier = remembered[broken] {
@@ -151,10 +157,26 @@ package struct DocumentGenerator: Sendable {
             let insists = settings.rareLives == 1000 || attempt > Self.drawLimit / 10
             guard let cards = unfold(life, &state, insists: insists) else { continue }
             planned = cards
+            if life.takesHistory, let first = cards.first, let history = histories.draw(in: world) {
+                planned = histories.cards(of: history, after: first, &state, in: world)
+            }
             self.state = state
             if planned.count <= left { break }
+            histories.discard(state)
         }
         planned = planned.prefix(left).reversed()
+    }
+
+    private mutating func planYear() {
+        lives += 1
+        guard let (history, charge) = year?.next(&random) else { return }
+        var life = history.life
+        life.steps = [life.steps[0]]
+        var state = world.openLife(life, number: lives, &random)
+        if let charge { state.articles.append((world.stock.yearList, [charge])) }
+        guard let first = unfold(life, &state, insists: true)?.first else { return }
+        planned = histories.cards(of: history, after: first, &state, in: world).reversed()
+        self.state = state
     }
 
     /// Number of lives that are drawn to find one that fits.
@@ -230,8 +252,7 @@ package struct DocumentGenerator: Sendable {
                     shape: shape, number: cards, day: day, written: world.written(day, life: state.number),
                     sender: sender, document: document,
                     person: member.person, victim: member.victim, fixed: step.fixed)
-                state.references.append(
-                    LifeState.Reference(kind: step.kind, name: sender + "/" + document, number: cards, day: day))
+                state.remember(card, of: step.kind)
                 if settings.kind == nil || settings.kind == step.kind { result.append(card) }
             }
         }

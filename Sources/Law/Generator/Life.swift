@@ -43,6 +43,8 @@ struct LifeStep: Sendable {
     let fixed: [String: String]
     /// True if the life continues without the card.
     let isOptional: Bool
+    /// The names in `fixed` that are fields.
+    var fields: [String] = []
 }
 
 /// A story that links cards: its frequency, its subject and its cards in order.
@@ -53,7 +55,9 @@ struct Life: Sendable {
     let articles: [String]
     /// Age of the only suspect; nil for any age.
     let ages: ClosedRange<Int>?
-    let steps: [LifeStep]
+    var steps: [LifeStep]
+    /// True if a history can continue the life, which then consists of a registration alone.
+    var takesHistory = false
 
     /// Returns a life of a single card.
     static func single(_ kind: String) -> Life {
@@ -69,7 +73,7 @@ struct LifeLoader {
 
     /// Returns the common lives, and the rare lives, which have no weight.
     func lives(_ root: Cell) throws(CatalogueDefect) -> (common: [Life], rare: [Life]) {
-        try root.allow("about", "lives", "openings", "rare")
+        try root.allow("about", "lives", "openings", "rare", "histories")
         var openings: [String: [LifeStep]] = [:]
         for (name, steps) in try root.member("openings")?.members() ?? [] {
             for step in try steps.elements() { openings[name, default: []].append(try self.step(step)) }
@@ -84,22 +88,55 @@ struct LifeLoader {
         return (common, rare)
     }
 
+    func histories(_ root: Cell) throws(CatalogueDefect) -> [History] {
+        var histories: [History] = []
+        for cell in try root.elements("histories") {
+            try cell.allow("about", "weight", "in_year", "extra", "main", "articles", "steps")
+            func number(_ cell: Cell?) throws(CatalogueDefect) -> Int { try cell?.integer(1...1_000_000) ?? 0 }
+            let history = History(
+                life: try life(cell, weight: 1, theme: .crime, steps: []), weight: try number(cell.member("weight")),
+                inYear: try number(cell.member("in_year")), isExtra: cell.member("extra")?.flag ?? false,
+                isMain: cell.member("main")?.flag ?? false)
+            guard history.life.articles.isEmpty || history.isExtra && history.weight == 0 else {
+                throw cell.defect("a history with articles must be extra, and have no weight")
+            }
+            guard history.life.steps.allSatisfy({ $0.chance == 1000 && $0.cast == .once }) else {
+                throw cell.defect("a step of a history has no chance and no cast")
+            }
+            histories.append(history)
+        }
+        return histories
+    }
+
     /// - Parameter openings: steps with which several lives begin, by name.
     private func life(
         _ cell: Cell, weight: Int, _ openings: [String: [LifeStep]]
     ) throws(CatalogueDefect) -> Life {
-        try cell.allow("weight", "theme", "opening", "articles", "ages", "steps")
+        try cell.allow("weight", "theme", "opening", "articles", "ages", "steps", "history")
         var steps: [LifeStep] = []
         if let opening = cell.member("opening") {
             guard let shared = openings[try opening.text()] else { throw opening.defect("no such opening") }
             steps = shared
         }
+        var life = try self.life(
+            cell, weight: weight, theme: try cell.required("theme").word(of: LifeTheme.self), steps: steps)
+        life.takesHistory = cell.member("history")?.flag ?? false
+        guard !life.takesHistory || life.steps.count == 1 else {
+            throw cell.defect("a history can follow only a life of one card")
+        }
+        return life
+    }
+
+    private func life(
+        _ cell: Cell, weight: Int, theme: LifeTheme, steps opening: [LifeStep]
+    ) throws(CatalogueDefect) -> Life {
+        var steps = opening
         for step in try cell.elements("steps") { steps.append(try self.step(step)) }
         guard !steps.isEmpty else { throw cell.defect("the life has no step") }
         let articles = try cell.member("articles").map { cell throws(CatalogueDefect) in try cell.texts() } ?? []
         for article in articles { proof?.listed(article, cell) }
         return Life(
-            weight: weight, theme: try cell.required("theme").word(of: LifeTheme.self), articles: articles,
+            weight: weight, theme: theme, articles: articles,
             ages: try cell.member("ages").map { cell throws(CatalogueDefect) in try cell.range(0...120) }, steps: steps)
     }
 
@@ -121,6 +158,7 @@ struct LifeLoader {
             fixed[path] = try value.text()
             proof?.code(try value.text(), at: path, of: kind, value)
         }
+        let fields = fixed.keys.sorted()
         for (way, value) in try cell.member("way")?.members() ?? [] {
             guard fixed[way] == nil else { throw value.defect("\(way) occurs twice") }
             fixed[way] = try value.text()
@@ -131,6 +169,6 @@ struct LifeLoader {
             chance: try cell.chance(),
             cast: try cell.member("cast").map { cell throws(CatalogueDefect) in
                 try cell.word(of: StepCast.self)
-            } ?? .once, fixed: fixed, isOptional: cell.member("beside")?.flag ?? false)
+            } ?? .once, fixed: fixed, isOptional: cell.member("beside")?.flag ?? false, fields: fields)
     }
 }

@@ -43,6 +43,14 @@ struct LifeState {
     /// Number that selects the description of the event; nil if the cards have none.
     let story: Int?
     let penalty: String
+    /// Number of a case that this one can join, or be split from.
+    var earlierCase: String?
+
+    /// Lets later cards of the life refer to a card.
+    mutating func remember(_ card: PlannedCard, of kind: String) {
+        references.append(
+            Reference(kind: kind, name: card.sender + "/" + card.document, number: card.number, day: card.day))
+    }
 
     func count(_ count: LifeCount) -> Int {
         switch count {
@@ -77,5 +85,5 @@ struct PlannedCard {
     /// Person that the card describes.
     let person: Int
     let victim: LifeState.Victim?
-    let fixed: [String: String]
+    var fixed: [String: String]
 }

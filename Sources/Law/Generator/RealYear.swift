@@ -47,4 +47,12 @@ struct RealYear: Sendable {
 
     /// Returns a count for each article; nil if the year has no such region.
     func counts(in region: String) -> [Int]? { regions[region] }
+
+    /// Returns a region's part of a national number, by its offences. The parts of all regions add up to the number.
+    func share(of number: Int, in region: String) -> Int {
+        let all = country.reduce(0, +)
+        let before = regions.filter { $0.key < region }.values.joined().reduce(0, +)
+        let own = regions[region]?.reduce(0, +) ?? 0
+        return number * (before + own) / all - number * before / all
+    }
 }

@@ -137,7 +137,7 @@ struct SourceReader {
         "settlement": .settlement,
         "latitude": .latitude, "longitude": .longitude, "official": .official, "body": .body, "group": .group,
         "suspects": .suspects, "plate": .plate, "fixed": .fixed, "year": .year, "sex_of_person": .sexOfPerson,
-        "relative": .relative, "omitted": .omitted,
+        "relative": .relative, "omitted": .omitted, "earlier_case": .earlierCase,
     ]
 
     func source(_ cell: Cell) throws(CatalogueDefect) -> CardSource {
@@ -151,6 +151,8 @@ struct SourceReader {
         }
         switch name {
         case "one_of": return .oneOf(try words(rest, cell))
+        case "fitting":
+            return .fitting(attribute: try first(rest, cell).text(), try words(Array(rest.dropFirst()), cell))
         case "told": return .told(try words(rest, cell))
         case "story": return .story(try words(rest, cell))
         case "mark_of_person": return .markOfPerson(try words(rest, cell))

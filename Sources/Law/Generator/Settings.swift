@@ -28,6 +28,8 @@ package struct GeneratorSettings: Hashable, Sendable {
     package var isWrittenOnLastDay = false
     /// True if the first body of each kind, such as the first court, sends all cards of such bodies.
     package var usesFirstBodiesOnly = false
+    /// True if a run of all kinds adds decisions to open cases, so that it removes as many offences as a real year.
+    package var hasHistories = false
 
     /// The rule for the number of lines.
     package enum Size: Hashable, Sendable {
@@ -36,7 +38,8 @@ package struct GeneratorSettings: Hashable, Sendable {
         /// The territory's part of `count` lines for the whole country, by its offences in a real year.
         case shareOfCountry
         /// A card for each offence of the territory in a real year, or for this percentage of each article, rounded
-        /// up. Excluded articles and the codes beside the total occur, too.
+        /// up. Excluded articles and the codes beside the total occur, too. A run of all kinds adds the registrations
+        /// that the year does not count, and the decisions in all cases.
         case realYear(percent: Int)
     }
 
@@ -71,7 +74,7 @@ package enum GeneratorRefusal: Error, Hashable, Sendable, CustomStringConvertibl
     /// The real year has no figures of this territory.
     case notInRealYear(String)
     case yearPercent(Int)
-    /// The real year consists of cards of this kind, and another kind was requested.
+    /// The real year has runs of this kind and of all kinds, and another kind was requested.
     case kindOfRealYear(String)
     /// The catalogue lacks this number of the real year's articles.
     case articlesOfRealYear(Int)
@@ -90,7 +93,7 @@ package enum GeneratorRefusal: Error, Hashable, Sendable, CustomStringConvertibl
         case .negativeCount(let count): "the number of documents must not be negative: \(count)"
         case .notInRealYear(let code): "the real year has no offences of \(code)"
         case .yearPercent(let percent): "the part of the real year must be from 1 to 100 percent, not \(percent)"
-        case .kindOfRealYear(let kind): "the real year has only cards \(kind)"
+        case .kindOfRealYear(let kind): "the real year needs the kind all or \(kind)"
         case .articlesOfRealYear(let count): "the catalogue lacks \(count) articles of the real year"
         case .stories(let defect): defect.sentence
         }

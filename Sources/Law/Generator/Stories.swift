@@ -7,6 +7,7 @@ package struct Stories: Sendable {
     let lives: [Life]
     /// Lives that are used in turn, so that a run of some thousand lives contains all of them.
     let rareLives: [Life]
+    let histories: [History]
     package let faults: [RuleFault]
     package let beside: BesideStories
     let year: RealYear
@@ -42,11 +43,13 @@ package struct Stories: Sendable {
     }
 
     init(
-        recipes: Recipes, lives: [Life], rareLives: [Life], faults: [RuleFault], beside: BesideStories, year: RealYear
+        recipes: Recipes, lives: [Life], rareLives: [Life], histories: [History], faults: [RuleFault],
+        beside: BesideStories, year: RealYear
     ) {
         self.recipes = recipes
         self.lives = lives
         self.rareLives = rareLives
+        self.histories = histories
         self.faults = faults
         self.beside = beside
         self.year = year
@@ -73,10 +76,13 @@ struct StoryLoader {
     func load(_ year: RealYear) throws(CatalogueDefect) -> Stories {
         // Lives come first, because recipes refer to their ways.
         let (lives, rareLives) = try LifeLoader(proof: proof).lives(root("lives.json"))
+        let histories = try LifeLoader(proof: proof).histories(root("lives.json"))
         let recipes = try RecipeLoader(proof: proof).recipes(root("recipes.json"))
         let faults = try FaultLoader(proof: proof).faults(root("faults.json"))
         let beside = try BesideLoader(proof: proof).stories(root("beside.json"))
-        return Stories(recipes: recipes, lives: lives, rareLives: rareLives, faults: faults, beside: beside, year: year)
+        return Stories(
+            recipes: recipes, lives: lives, rareLives: rareLives, histories: histories, faults: faults, beside: beside,
+            year: year)
     }
 
     private func root(_ name: String) throws(CatalogueDefect) -> Cell {

@@ -151,7 +151,7 @@ final class StoryValidator {
 
     private func source(_ source: CardSource, _ fields: [Field], _ kind: String?, _ cell: Cell) {
         switch source {
-        case .oneOf(let words), .markOfPerson(let words):
+        case .oneOf(let words), .markOfPerson(let words), .fitting(_, let words):
             words.forEach { word($0, of: fields, cell) }
         case .urgentUnder(_, let urgent, let other):
             [urgent, other].forEach { word($0, of: fields, cell) }

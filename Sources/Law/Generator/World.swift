@@ -8,6 +8,10 @@ struct World: Sendable {
     let lives: [Life]
     let lifeChoice: WeightedChoice
     let rareLives: [Life]
+    /// Histories that can continue a life; empty if the run has none.
+    let histories: [History]
+    /// Non-nil for a real year of all kinds, which consists of histories.
+    let year: YearHistories?
     /// Working days from the first requested day to the last.
     let workingDays: [Day]
     let settlements: [Settlement]
@@ -50,7 +54,16 @@ struct World: Sendable {
         decks = Set(shapes.compactMap(\.articleList)).sorted().compactMap(edition.codeList).compactMap {
             ArticleDeck.make(of: $0, stories: stories, settings: settings)
         }
-        count = try Self.count(settings, stories: stories, edition: edition, decks: decks)
+        let asked = try Self.count(settings, stories: stories, edition: edition, decks: decks)
+        let fitting = settings.kind == nil ? stories.histories.filter { $0.fits(edition) } : []
+        var year: YearHistories?
+        if case .realYear(let percent) = settings.size, settings.kind == nil {
+            year = YearHistories(
+                fitting, offences: asked, percent: percent, stories: stories, edition: edition, settings: settings)
+        }
+        self.year = year
+        histories = settings.hasHistories ? fitting : []
+        count = year?.lines ?? asked
         let held = Self.lives(stories.lives, edition: edition, settings)
         let inTurn = settings.rareLives == 1000 ? stories.rareLives + stories.lives : stories.rareLives
         rareLives = Self.lives(inTurn, edition: edition, settings)
@@ -93,7 +106,7 @@ struct World: Sendable {
             return Int((Int128(settings.count) * Int128(own.reduce(0, +)) + all / 2) / all)
         }
         guard (1...100).contains(percent) else { throw .yearPercent(percent) }
-        guard settings.kind == stock.yearKind else { throw .kindOfRealYear(stock.yearKind) }
+        guard [nil, stock.yearKind].contains(settings.kind) else { throw .kindOfRealYear(stock.yearKind) }
         let list = edition.codeList(stock.yearList)
         let lacking = year.articles.count { list?.code((list?.numberPrefix ?? "") + $0) == nil }
         guard lacking == 0 else { throw .articlesOfRealYear(lacking) }

@@ -193,6 +193,9 @@ static const unsigned char f_2024_01_01_likeness[] = {
 static const unsigned char f_2024_01_01_account_types[] = {
 #embed "Editions/2024-01-01/account_types.json"
 };
+static const unsigned char f_2024_01_01_audiences[] = {
+#embed "Editions/2024-01-01/audiences.json"
+};
 static const unsigned char f_2024_01_01_blocks[] = {
 #embed "Editions/2024-01-01/blocks.json"
 };
@@ -297,6 +300,7 @@ static const struct esep_law_file files[] = {
     {"2024-01-01", "RF-1.json", f_2024_01_01_rf_1, sizeof f_2024_01_01_rf_1},
     {"2024-01-01", "likeness.json", f_2024_01_01_likeness, sizeof f_2024_01_01_likeness},
     {"2024-01-01", "account_types.json", f_2024_01_01_account_types, sizeof f_2024_01_01_account_types},
+    {"2024-01-01", "audiences.json", f_2024_01_01_audiences, sizeof f_2024_01_01_audiences},
     {"2024-01-01", "blocks.json", f_2024_01_01_blocks, sizeof f_2024_01_01_blocks},
     {"2024-01-01", "calendar.json", f_2024_01_01_calendar, sizeof f_2024_01_01_calendar},
     {"2024-01-01", "clear_texts.json", f_2024_01_01_clear_texts, sizeof f_2024_01_01_clear_texts},
@@ -707,8 +711,13 @@ static const unsigned char o_7_in_4[] = {
 static const unsigned char o_7_examples[] = {
 #embed "Released/7/examples.json"
 };
+static const unsigned char o_7_collections[] = {
+#embed "Released/7/collections.json"
+};
 
 static const struct esep_law_file released[] = {
+    {"7", "collections.json", o_7_collections, sizeof o_7_collections},
+    {"7", "audiences.json", o_account_types, 0},
     {"7", "examples.json", o_7_examples, sizeof o_7_examples},
     {"7", "IN-4.json", o_7_in_4, sizeof o_7_in_4},
     {"7", "ED-2.json", o_7_ed_2, sizeof o_7_ed_2},

@@ -93,7 +93,7 @@ package struct CardTally {
     package mutating func add(_ card: some CardFacts) {
         guard cells.count <= plan.rowsMost, card.passes(test) else { return }
         let amount: Int64 = if case .sum(let column) = plan.measure { card.number(.column(column)) ?? 0 } else { 1 }
-        for key in card.keys(in: plan.groups) { cells[key, default: 0] += Int128(amount) }
+        for key in card.keys(in: plan.resolvedGroups) { cells[key, default: 0] += Int128(amount) }
     }
 
     /// Nil if a sum exceeds `CountPlan.sumLimit`.

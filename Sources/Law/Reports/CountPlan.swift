@@ -68,6 +68,13 @@ package struct CountPlan: Hashable, Sendable {
     package var groups: [Group]
     /// The count stops once it has more rows than this. Their values are then incomplete.
     package var rowsMost = Int(Int32.max)
+    /// The column that `Group.territory` groups by, and that a choice of a territory tests.
+    package var territory = FactColumn.territory
+
+    /// The groups, with the column in place of a territory that is not the card's own.
+    package var resolvedGroups: [Group] {
+        territory == .territory ? groups : groups.map { $0 == .territory ? .column(territory) : $0 }
+    }
 
     package init(
         kind: String, test: FactTest, accounted: ClosedRange<Day>?, joins: [FactJoin], measure: Measure, groups: [Group]
@@ -98,6 +105,10 @@ package struct FactJoin: Hashable, Sendable {
         package var own: FactColumn?
         /// Nil for the latest day that the first of `joins` has found.
         package var other: FactColumn?
+        /// Days added to the own day before the comparison.
+        package var shift: Int64 = 0
+
+        package var ownDay: FactTerm? { own.map { shift == 0 ? .column($0) : .offset(.column($0), by: shift) } }
     }
 
     /// Rows of a third kind that lead from the counted row's first key to that of the other row.

@@ -68,6 +68,8 @@ struct FactBinder {
     let indicator: String
     /// The year in which all counted cards were received; nil if they can be of several years.
     var yearOfReceipt: Int?
+    /// The period for which the fields of offences are derived, and the day of the count.
+    var derivation: (days: ClosedRange<Day>, today: Day)?
 
     init(edition: Edition, kind code: String, indicator: String) throws(FormDefect) {
         guard let kind = edition.kind(code) else { throw .unknownKind(indicator: indicator, kind: code) }
@@ -77,6 +79,12 @@ struct FactBinder {
     }
 
     func column(_ path: FieldPath) throws(FormDefect) -> FactColumn {
+        if kind.field(path.field) == nil, let fact = OffenceFact(path) {
+            guard let rules = edition.offences(of: kind), let derivation else {
+                throw refusal("no valid rules derive \(fact.rawValue)")
+            }
+            return rules.column(fact, days: derivation.days, today: derivation.today)
+        }
         guard let column = kind.factColumns.first(where: { $0.path == path }) else {
             throw .notAFact(indicator: indicator, kind: kind.code, field: path.member ?? path.field)
         }

@@ -11,14 +11,17 @@ package struct FigureCards: Sendable {
     }
 
     /// Finds a figure by the `indicator`, `cut` and `code` of the form's CSV. Returns nil if no cards are behind it.
+    /// Without a cut, a column of a section means its first row.
     package static func of(
         _ indicator: String, cut: String, code: String, in counting: FormCounting
     ) -> FigureCards? {
-        for section in counting.form.sections where cut == "row" {
+        for section in counting.form.sections where cut == "row" || cut.isEmpty {
             guard let column = section.columns.firstIndex(where: { "\(section.code).\($0.number)" == indicator })
             else { continue }
-            return try? SectionCounting(section: section, edition: counting.edition, period: counting.period)
-                .cards(inRow: code, column: column)
+            return try? SectionCounting(
+                section: section, edition: counting.edition, period: counting.period, today: counting.today
+            )
+            .cards(inRow: cut.isEmpty ? nil : code, column: column)
         }
         guard let position = counting.heads.firstIndex(where: { $0.code == indicator }) else { return nil }
         let head = counting.heads[position]

@@ -21,7 +21,7 @@ package struct FollowUpCounting: Sendable {
         let planner = FormPlanner(edition: edition, days: days)
         plans = try followUp.proofs.map { proof throws(FormDefect) in
             let source = proof.source
-            let binder = try FactBinder(edition: edition, kind: source.kind ?? "", indicator: "follow_ups")
+            let binder = try planner.binder(source.kind ?? "", indicator: "follow_ups")
             var plan = try planner.plan(source, binder: binder)
             if case .distinctValues(let path) = source.measure {
                 plan.measure = .distinctValues(try binder.column(path))

@@ -7,23 +7,27 @@ package struct FormCounting: Sendable {
     package let form: Form
     package let edition: Edition
     package let period: ReportPeriod
+    /// The day of the count, or the last day of the period if that is earlier.
+    package let today: Day
     /// The plans to answer, all at the same position of the Raft log. `report` takes the answers in the same order.
     package let plans: [CountPlan]
     /// The use of each plan's answer, in the order of `plans`.
     let uses: [PlanUse]
     package let heads: [IndicatorHead]
 
+    /// - Parameter today: the day of the count; nil for the last day of the period.
     /// - Throws: `FormDefect`, also if the form is in the schedule but has no indicators yet.
-    package init(form: Form, edition: Edition, period: ReportPeriod) throws(FormDefect) {
+    package init(form: Form, edition: Edition, period: ReportPeriod, today: Day? = nil) throws(FormDefect) {
         guard !form.indicators.isEmpty else {
             throw .notComputable(form: form.key, lacks: form.lacks ?? Labels(en: "", kk: "", ru: ""))
         }
         if let defect = form.defect { throw .unreadable(form: form.key, reason: defect.sentence) }
-        var planner = FormPlanner(edition: edition, period: period)
+        var planner = FormPlanner(edition: edition, period: period, today: today)
         for indicator in form.indicators { try planner.add(indicator) }
         self.form = form
         self.edition = edition
         self.period = period
+        self.today = planner.today
         plans = planner.plans
         uses = planner.uses
         heads = planner.heads
@@ -124,6 +128,8 @@ package struct IndicatorHead: Hashable, Sendable {
         var isFlag = false
         /// True if a record can count for several values. Then the parts do not add up to the total.
         package var overlaps = false
+        /// True if some values describe a person.
+        var isTrait = false
 
         /// Returns the name of a value, or its code if it has none. An empty code means that records lack the value.
         package func labels(of code: String, in edition: Edition) -> Labels {

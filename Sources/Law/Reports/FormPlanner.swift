@@ -5,15 +5,28 @@ struct FormPlanner {
     let edition: Edition
     /// The days of the period.
     let period: ClosedRange<Day>
+    /// The day of the count. A term cannot have expired after it.
+    let today: Day
     var plans: [CountPlan] = []
     var uses: [PlanUse] = []
     var heads: [IndicatorHead] = []
 
-    init(edition: Edition, period: ReportPeriod) { self.init(edition: edition, days: period.days) }
+    init(edition: Edition, period: ReportPeriod, today: Day? = nil) {
+        self.init(edition: edition, days: period.days, today: today)
+    }
 
-    init(edition: Edition, days: ClosedRange<Day>) {
+    init(edition: Edition, days: ClosedRange<Day>, today: Day? = nil) {
         self.edition = edition
         period = days
+        // Later days give the same figures, so they also give equal plans.
+        self.today = min(today ?? days.upperBound, days.upperBound)
+    }
+
+    /// Returns a binder that derives the fields of offences for the period.
+    func binder(_ kind: String, indicator: String) throws(FormDefect) -> FactBinder {
+        var binder = try FactBinder(edition: edition, kind: kind, indicator: indicator)
+        binder.derivation = (period, today)
+        return binder
     }
 
     mutating func add(_ indicator: Indicator) throws(FormDefect) {
@@ -28,8 +41,7 @@ struct FormPlanner {
                 continue
             }
             for kind in source.kind.map({ [$0] }) ?? kindsOfSenders {
-                let binder = try FactBinder(edition: edition, kind: kind, indicator: indicator.code)
-                try add(source, binder: binder, at: position)
+                try add(source, binder: binder(kind, indicator: indicator.code), at: position)
             }
         }
         if heads[position].nature == .distinct, indicator.sources.contains(where: \.isSubtracted) {
@@ -46,7 +58,11 @@ struct FormPlanner {
         let queries = try plansWithoutCut(source, binder: binder, at: position)
         let sign: Int64 = source.isSubtracted ? -1 : 1
         addAll(queries, PlanUse(indicator: position, sign: sign), group: nil)
-        for cut in source.cuts {
+        for var cut in source.cuts {
+            // An offence counts under one article, but a registration under each that it cites.
+            if case .fact(let name, let path) = cut, source.readsOffenceState {
+                cut = .fact(name: name, path: edition.countedPath(for: path, of: binder.kind))
+            }
             guard let (head, group) = try self.head(of: cut, binder: binder) else { continue }
             if case .fact(let name, let path) = cut, path == source.handedInBy { heads[position].handedInBy = name }
             let place = place(of: head, at: position)
@@ -142,6 +158,7 @@ struct FormPlanner {
             kind: binder.kind.code, test: try binder.test(source.condition),
             accounted: days(of: source.span, plus: source.workingDays), joins: [], measure: .rows, groups: [])
         if let test = try dayTest(of: source.span, binder: binder) { plan.test = plan.test.and(test) }
+        if let office = source.territory { plan.territory = try binder.column(office) }
         for join in source.joins { plan.joins.append(try bound(join, binder: binder)) }
         return plan
     }
@@ -188,7 +205,7 @@ struct FormPlanner {
     }
 
     func bound(_ join: Indicator.Join, binder: FactBinder) throws(FormDefect) -> FactJoin {
-        let other = try FactBinder(edition: edition, kind: join.kind, indicator: binder.indicator)
+        let other = try self.binder(join.kind, indicator: binder.indicator)
         var keys = [try key(join.key, binder, other)]
         if let also = join.also { keys.append(try key(also, binder, other)) }
         var test = try other.test(join.condition)
@@ -197,9 +214,9 @@ struct FormPlanner {
         for inner in join.joins { joins.append(try bound(inner, binder: other)) }
         var later: FactJoin.Later?
         if let days = join.later {
-            later = FactJoin.Later(own: try binder.column(FieldPath(field: days.own)))
+            later = FactJoin.Later(own: try binder.column(FieldPath(field: days.own)), shift: days.shift)
             if days.isBeside {
-                let beside = try FactBinder(edition: edition, kind: join.joins[0].kind, indicator: binder.indicator)
+                let beside = try self.binder(join.joins[0].kind, indicator: binder.indicator)
                 joins[0].later = FactJoin.Later(other: try beside.column(FieldPath(field: days.other)))
             } else {
                 later?.other = try other.column(FieldPath(field: days.other))
@@ -219,6 +236,7 @@ struct FormPlanner {
         case .fields(let field, let joined):
             .columns(own: try own.column(FieldPath(field: field)), other: try other.column(FieldPath(field: joined)))
         case .reference(let joined): .reference(other: try other.column(FieldPath(field: joined)))
+        case .named(let field): .columns(own: try own.column(FieldPath(field: field)), other: .cardName)
         case .subject(let slot, let joined): .subject(own: slot, other: joined)
         }
     }
@@ -237,11 +255,12 @@ struct FormPlanner {
         case .fact(let name, let path):
             let column = try binder.column(path)
             let isSet = column.storage == .textSet
-            let set = binder.kind.field(path.field)
-            let field = path.member.map { number in set?.members.first { $0.number == number } } ?? set
+            let field = edition.field(at: path, of: binder.kind)
+            let isTrait = field.map { edition.trait(of: $0) == .personal || !edition.traitCodes(of: $0).isEmpty }
             let head = IndicatorHead.Cut(
                 name: name, labels: field?.labels ?? Labels(en: name, kk: name, ru: name), codeList: field?.codeList,
-                isSettlement: field?.type == .settlement, isFlag: field?.type == .flag, overlaps: isSet)
+                isSettlement: field?.type == .settlement, isFlag: field?.type == .flag, overlaps: isSet,
+                isTrait: isTrait ?? false)
             return (head, isSet ? .elements(of: column) : .column(column))
         }
     }
@@ -264,6 +283,7 @@ struct FormPlanner {
     private mutating func place(of cut: IndicatorHead.Cut, at position: Int) -> Int {
         if let known = heads[position].cuts.firstIndex(where: { $0.name == cut.name }) {
             if cut.overlaps { heads[position].cuts[known].overlaps = true }
+            if cut.isTrait { heads[position].cuts[known].isTrait = true }
             return known
         }
         heads[position].cuts.append(cut)

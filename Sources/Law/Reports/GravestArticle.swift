@@ -18,9 +18,10 @@ package struct GravestArticle: Sendable {
         ru: "Правонарушение с несколькими статьями считается один раз, по самой тяжкой.")
 
     package init(among articles: CodeList, in edition: Edition) {
-        self.articles = articles
-        severities = edition.codeList(Self.severity)?.codes.map(\.code) ?? []
+        self.init(among: articles, severities: edition.codeList(Self.severity)?.codes.map(\.code) ?? [])
     }
+
+    init(among articles: CodeList, severities: [String]) { (self.articles, self.severities) = (articles, severities) }
 
     /// Returns one of the codes; nil if there are none.
     package func of(_ codes: [String], severity: String?, parts: (_ article: String) -> [String]) -> String? {
@@ -50,14 +51,20 @@ package struct GravestArticle: Sendable {
 extension IndicatorHead {
     /// Returns the breakdown by the articles of a law; nil if the figure has none.
     package func articleCut(in edition: Edition) -> Cut? {
-        cuts.first { $0.overlaps && $0.codeList.flatMap(edition.codeList)?.numberPrefix.isEmpty == false }
+        cuts.first { cut in
+            (cut.overlaps || cut.codeList == DerivedFields.articleList)
+                && cut.codeList.flatMap(edition.codeList)?.numberPrefix.isEmpty == false
+        }
     }
 }
 
 extension Indicator {
     /// Returns true if the public sees each record once, under its gravest article. That needs cards with a severity.
     package func countsGravestArticle(in edition: Edition) -> Bool {
-        sources.allSatisfy { $0.measure == .count && $0.persons == nil && $0.severityField(in: edition) != nil }
+        sources.allSatisfy { source in
+            source.kind == edition.offences?.kind && source.readsOffenceState
+                || source.measure == .count && source.persons == nil && source.severityField(in: edition) != nil
+        }
     }
 }
 

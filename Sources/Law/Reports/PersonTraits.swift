@@ -5,8 +5,6 @@ package import Law
 package struct PersonTraits {
     private let edition: Edition
 
-    /// Traits beside those that `PublicRule` finds in forms.
-    private static let further: Set = ["status", "victim_role", "injury", "died_at", "capacity", "upbringing"]
     private static let victim = FactValue.text("VICT")
 
     package init(in edition: Edition) { self.edition = edition }
@@ -40,13 +38,9 @@ package struct PersonTraits {
     /// - Parameter values: nil if the plan tells all values apart.
     private func names(_ column: FactColumn, _ kind: String, _ values: [FactValue]? = nil) -> [String] {
         guard let field = edition.kind(kind)?.field(column.path.field) else { return [] }
-        let hasTraitMark =
-            values?.contains {
-                if case .text(let mark) = $0 { PublicRule.traitMarks.contains(.text(mark)) } else { false }
-            }
-        let isTrait =
-            field.isAge || field.placement != .clear || PublicRule.isTrait(field.path)
-            || Self.further.contains(field.path)
-        return isTrait || field.codeList == PublicRule.markList && hasTraitMark != false ? [field.path] : []
+        let codes = edition.traitCodes(of: field)
+        let hasTraitCode = codes.contains { values?.contains(.text($0)) ?? true }
+        let isTrait = field.isAge || field.placement != .clear || edition.trait(of: field) != .impersonal
+        return isTrait || hasTraitCode ? [field.path] : []
     }
 }

@@ -7,7 +7,7 @@ package struct PlanInputs: Sendable {
     /// - Parameter days: accounting days for the plans and joins that choose none themselves.
     package init(of plans: [CountPlan], on days: ClosedRange<Day>, in edition: Edition) {
         for plan in plans where plan.kind != CountPlan.duties {
-            var read = plan.test.columns + plan.groups.compactMap(\.column)
+            var read = plan.test.columns + plan.resolvedGroups.compactMap(\.column)
             var slots: [UInt16] = []
             switch plan.measure {
             case .rows: break
@@ -56,10 +56,55 @@ package struct PlanInputs: Sendable {
         _ kind: String, _ days: ClosedRange<Day>, _ columns: [FactColumn], _ slots: [UInt16], _ edition: Edition
     ) {
         var read = columns.map(\.path.field)
+        for derived in columns.compactMap(\.offence) {
+            let rules = derived.rules
+            guard derived.fact != .article else {
+                read += rules.registrations.ofArticle.compactMap { $0?.path.field }
+                continue
+            }
+            read += rules.registrations.ofState.compactMap { $0?.path.field }
+            // A decision follows the registration of its offence.
+            let later = min(days.lowerBound, derived.days.upperBound)...derived.days.upperBound
+            add(rules.decisions.kind, later, rules.decisions.columns.compactMap(\.self), [], edition)
+            add(rules.courtActs.kind, later, rules.courtActs.columns.compactMap(\.self), [], edition)
+        }
         for slot in slots {
             read += edition.kind(kind)?.fields.filter { $0.placement == .person(slot: slot) }.map(\.number) ?? []
         }
         fields[kind, default: [:]][days, default: []].formUnion(read)
+    }
+}
+
+extension CountPlan {
+    /// The derived columns that the plan tests or groups by, apart from those of its joins.
+    package var offenceColumns: [OffenceColumn] {
+        (test.columns + resolvedGroups.compactMap(\.column)).compactMap(\.offence)
+    }
+
+    /// The counted kind, and that of the decisions if the plan reads the state of offences.
+    package var countedKinds: [String] {
+        [kind] + offenceColumns.filter { $0.fact != .article }.prefix(1).map(\.rules.decisions.kind)
+    }
+}
+
+extension OffenceRules.Registrations {
+    fileprivate var ofArticle: [FactColumn?] { [articles, severity, unfinished.column] }
+
+    fileprivate var ofState: [FactColumn?] {
+        let matches = [byProsecutor, duplicate, privateProsecution, removedByCourt, splitForPerson, splitForOffence]
+        return [caseNumber, mainCase, registered, procedure, splitFrom] + matches.map(\.column)
+    }
+}
+
+extension OffenceRules.Decisions {
+    fileprivate var columns: [FactColumn?] {
+        [caseNumber, decision, code, date, procedure, extendedUntil, suspectUnknown, personsOnly]
+    }
+}
+
+extension OffenceRules.CourtActs {
+    fileprivate var columns: [FactColumn?] {
+        [caseNumber, date, inForce, articles, outcome] + [firstInstance, noEvent, annuls, replaces].map(\.column)
     }
 }
 
@@ -73,7 +118,7 @@ extension CountPlan.Group {
 }
 
 extension FactTest {
-    fileprivate var columns: [FactColumn] {
+    var columns: [FactColumn] {
         switch self {
         case .always, .isLate: []
         case .all(let parts), .any(let parts): parts.flatMap(\.columns)

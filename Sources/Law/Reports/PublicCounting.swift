@@ -3,12 +3,15 @@ import Law
 /// A form prepared for the public: the further plans that `PublicRule` needs, and the report that follows this rule.
 package struct PublicCounting: Sendable {
     /// The plans to answer, at the same position of the Raft log as those of the form.
-    package var plans: [CountPlan] { (cases?.plans ?? []) + articlePlans.map(\.plan) }
+    package var plans: [CountPlan] { (cases?.plans ?? []) + articlePlans.map(\.plan) + (lastCases?.plans ?? []) }
     private let counting: FormCounting
     /// The rule for the whole figures of each indicator.
     package let rules: [String: PublicRule]
     /// Counts the records behind each sum and each share of persons; nil if the form has none.
     private let cases: FormCounting?
+    /// Counts the same records in the last month or quarter of a cumulative period; nil for any other period. The
+    /// difference of two published periods is the sum of that part, so the part needs enough cases, too.
+    private var lastCases: FormCounting?
     private var articlePlans: [ArticlePlan] = []
 
     /// Plan that groups the records of one severity by all their articles and parts together.
@@ -32,7 +35,9 @@ package struct PublicCounting: Sendable {
         }
     }
 
-    package init(_ counting: FormCounting) throws(FormDefect) {
+    /// - Parameter isPublishedAlone: true for a period that was published before periods became cumulative. Its sums
+    ///   are known already, so they stay whatever its last part has.
+    package init(_ counting: FormCounting, isPublishedAlone: Bool = false) throws(FormDefect) {
         let (form, edition) = (counting.form, counting.edition)
         let rules = counting.heads.map { PublicRule($0, of: form, in: edition) }
         self.counting = counting
@@ -41,7 +46,12 @@ package struct PublicCounting: Sendable {
         counted.indicators = zip(form.indicators, counting.heads).filter { $1.scale > 0 }.map { Self.cases(of: $0.0) }
         cases =
             counted.indicators.isEmpty
-            ? nil : try FormCounting(form: counted, edition: edition, period: counting.period)
+            ? nil : try FormCounting(form: counted, edition: edition, period: counting.period, today: counting.today)
+        let period = counting.period
+        let last = ReportPeriod(holding: period.lastDay, length: ReportSchedule.length(of: form, on: period.lastDay))
+        if cases != nil, !isPublishedAlone, form.isCumulative, period.isCumulative, last.firstDay > period.firstDay {
+            lastCases = try FormCounting(form: counted, edition: edition, period: last, today: counting.today)
+        }
         for position in form.indicators.indices { try addArticlePlans(at: position) }
     }
 
@@ -65,14 +75,15 @@ package struct PublicCounting: Sendable {
         let (edition, indicator, head) = (
             counting.edition, counting.form.indicators[position], counting.heads[position]
         )
-        guard indicator.countsGravestArticle(in: edition), let cut = head.articleCut(in: edition),
+        // The form itself counts an offence under one article. Only other cards need the choice here.
+        guard indicator.countsGravestArticle(in: edition), let cut = head.articleCut(in: edition), cut.overlaps,
             let articles = cut.codeList.flatMap(edition.codeList)
         else { return }
         let choice = GravestArticle(among: articles, in: edition)
-        let planner = FormPlanner(edition: edition, period: counting.period)
+        let planner = FormPlanner(edition: edition, period: counting.period, today: counting.today)
         for source in indicator.sources {
             guard let kind = source.kind, let field = source.severityField(in: edition) else { continue }
-            let binder = try FactBinder(edition: edition, kind: kind, indicator: indicator.code)
+            let binder = try planner.binder(kind, indicator: indicator.code)
             let severity = try binder.column(FieldPath(field: field.number))
             let use = PlanUse(
                 indicator: position, cut: head.cuts.firstIndex(of: cut), sign: source.isSubtracted ? -1 : 1)
@@ -111,6 +122,11 @@ package struct PublicCounting: Sendable {
         var behind: [Place: Int64] = [:]
         for figure in cases?.report(territories: [], answers: Array(answers[..<first])).figures ?? [] {
             behind[Place(figure)] = figure.unscaled
+        }
+        if let lastCases {
+            let own = lastCases.report(territories: [], answers: Array(answers.suffix(lastCases.plans.count))).figures
+            let enough = Set(own.filter { $0.unscaled ?? 0 >= PublicRule.leastCasesOfSum }.map(Place.init))
+            behind = behind.filter { rules[$0.key.indicator]?.isAmount != true || enough.contains($0.key) }
         }
         let figures = Dictionary(grouping: report.figures, by: \.indicator)
         let gravest = Dictionary(grouping: byGravestArticle(answers[first...]), by: \.indicator)

@@ -63,6 +63,24 @@ package struct QueryField: Hashable, Sendable {
         return common + own
     }
 
+    /// Returns the fields that follow from the cases of offences, as they are on a day. Other kinds have none.
+    package static func derived(of kind: CardKind, in edition: Edition, on day: Day) -> [QueryField] {
+        guard let rules = edition.offences(of: kind) else { return [] }
+        let days = Day(year: day.civil.year, month: 1, day: 1)...day
+        let facts: [OffenceFact] = [
+            .state, .removal, .outcome, .office, .firstOffice, .point, .procedure, .term, .article,
+        ]
+        return facts.compactMap { fact in
+            rules.field(fact).map {
+                QueryField(
+                    name: $0.path, labels: $0.labels, column: rules.column(fact, days: days, today: day), type: $0.type)
+            }
+        }
+    }
+
+    /// True for a derived field whose values are territories.
+    package var isOffice: Bool { column.offence?.fact == .office || column.offence?.fact == .firstOffice }
+
     private func divided(by bucket: FactBucket, _ labels: Labels) -> QueryField {
         var field = self
         (field.name, field.labels, field.bucket) = (bucket.rawValue, labels, bucket)
@@ -116,7 +134,7 @@ package struct QueryField: Hashable, Sendable {
         case .settlement: return Int64(code).flatMap(edition.settlement)?.labels[language] ?? code
         case .code(let name):
             guard let list = edition.codeList(name), let label = list.code(code)?.labels[language] else { return code }
-            return !list.isOpen ? label : "\(list.short(code)). \(label)"
+            return !list.isOpen ? label : "\(list.number(of: code)). \(label)"
         default: return code
         }
     }

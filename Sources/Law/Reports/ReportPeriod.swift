@@ -89,6 +89,12 @@ package struct ReportPeriod: Hashable, Sendable, Comparable {
             year: isLast ? year + 1 : year, first: isLast ? 1 : first + months, months: months)
     }
 
+    /// True if the period begins in January.
+    package var isCumulative: Bool { first == 1 }
+
+    /// The months from January to the end of this period.
+    package var cumulative: ReportPeriod { ReportPeriod(year: year, first: 1, months: first + months - 1) }
+
     /// The same months of the year before.
     package var yearBefore: ReportPeriod { ReportPeriod(year: year - 1, first: first, months: months) }
 
@@ -108,8 +114,8 @@ package struct ReportPeriod: Hashable, Sendable, Comparable {
     }
 }
 
-/// The periods of one request: a single one, consecutive periods of one length (`2025-12..2026-11`), or two to compare
-/// (`2025-11,2026-11`).
+/// The periods of one request: a single one, consecutive periods of one length (`2025-12..2026-11`), cumulative
+/// periods of one year (`2026-2M..2026-6M`), or a list (`2025-11M,2026-11M`).
 package struct ReportSeries: Hashable, Sendable {
     /// The largest number of periods: twenty years of months.
     package static let most = 240
@@ -117,12 +123,12 @@ package struct ReportSeries: Hashable, Sendable {
     /// The periods in ascending order; never empty.
     package let periods: [ReportPeriod]
 
-    private let isPair: Bool
+    private let isList: Bool
 
     /// The text of the request, with each period in its standard spelling.
     package var text: String {
-        let ends = [periods.first, periods.last].compactMap { $0?.text }
-        return periods.count > 1 ? ends.joined(separator: isPair ? "," : "..") : ends.first ?? ""
+        guard !isList, periods.count > 1 else { return periods.map(\.text).joined(separator: ",") }
+        return [periods.first, periods.last].compactMap { $0?.text }.joined(separator: "..")
     }
 
     /// Returns true for a span that has more than `most` periods.
@@ -133,17 +139,16 @@ package struct ReportSeries: Hashable, Sendable {
         return (1..<most).reduce(first) { period, _ in period.next } < last
     }
 
-    /// - Returns: nil if the text is no period, no pair, and no span of at most `most` periods.
+    /// - Returns: nil if the text is no period, and no list or span of at most `most` different periods.
     package init?(_ text: String) {
-        if let comma = text.firstIndex(of: ",") {
-            guard let one = ReportPeriod(String(text[..<comma])),
-                let other = ReportPeriod(String(text[text.index(after: comma)...])), one != other
-            else { return nil }
-            periods = [min(one, other), max(one, other)]
-            isPair = true
+        isList = text.contains(",")
+        if isList {
+            let texts = text.split(separator: ",", omittingEmptySubsequences: false)
+            let listed = Set(texts.prefix(Self.most).compactMap { ReportPeriod(String($0)) })
+            guard listed.count == texts.count else { return nil }
+            periods = listed.sorted()
             return
         }
-        isPair = false
         guard let dots = text.firstRange(of: "..") else {
             guard let period = ReportPeriod(text) else { return nil }
             periods = [period]
@@ -152,6 +157,11 @@ package struct ReportSeries: Hashable, Sendable {
         guard let first = ReportPeriod(String(text[..<dots.lowerBound])),
             let last = ReportPeriod(String(text[dots.upperBound...])), first <= last
         else { return nil }
+        if first.isCumulative, last.isCumulative, first.year == last.year {
+            periods = (1...12).compactMap { ReportPeriod(year: first.year, months: $0) }
+                .filter { first <= $0 && $0 <= last }
+            return
+        }
         var periods = [first]
         while let latest = periods.last, latest < last, periods.count < Self.most { periods.append(latest.next) }
         // If the last period has another length, the steps never reach it.

@@ -49,44 +49,88 @@ package enum ReportSchedule {
 
     /// Returns the due day of a form: a day of the month after the period. If that is a day off and the form rolls
     /// over, the next working day (Order 25, paragraphs 13 and 14).
-    package static func dueDay(of form: Form, period: ReportPeriod, calendar: Calendar) -> Day? {
+    ///
+    /// - Parameter changeover: see `former(_:on:changeover:)`.
+    package static func dueDay(
+        of form: Form, period: ReportPeriod, calendar: Calendar, changeover: Day? = nil
+    ) -> Day? {
         guard let day = form.dueDay else { return nil }
-        let nominal = period.lastDay.adding(days: day)
+        let nominal = period.lastDay.adding(
+            days: former(form, on: period.lastDay, changeover: changeover)?.dueDay ?? day)
         return form.rollOver ? calendar.rolledOver(nominal) : nominal
     }
 
-    package static func length(of form: Form) -> ReportPeriod.Length {
-        switch form.periodicity {
+    /// Returns the former schedule if it governs a day.
+    ///
+    /// - Parameter changeover: the last day on which the nation is known to have followed the former schedules. It
+    ///   extends them for a nation that got the present ones late.
+    private static func former(_ form: Form, on day: Day, changeover: Day?) -> Form.FormerSchedule? {
+        guard let former = form.formerSchedule else { return nil }
+        let begun = ReportPeriod(holding: day, length: length(former.periodicity)).firstDay
+        return begun <= max(former.lastDay, changeover ?? former.lastDay) ? former : nil
+    }
+
+    /// Returns the time between two filings of a form.
+    ///
+    /// - Parameter day: a day of the period; nil for the present schedule.
+    package static func length(of form: Form, on day: Day? = nil, changeover: Day? = nil) -> ReportPeriod.Length {
+        length(day.flatMap { former(form, on: $0, changeover: changeover) }?.periodicity ?? form.periodicity)
+    }
+
+    private static func length(_ periodicity: Form.Periodicity) -> ReportPeriod.Length {
+        switch periodicity {
         case .monthly: .month
         case .quarterly: .quarter
         }
     }
 
-    /// Returns the periods of all forms with a due day in the range, by due day, then in the order of the schedule. A
-    /// period has the forms of the edition on its last day, by which it is counted.
-    package static func rows(catalogue: Catalogue, due days: ClosedRange<Day>, asOf day: Day) -> [DueRow] {
+    /// Returns the official period that ends with the month or quarter of a day.
+    package static func period(of form: Form, holding day: Day, changeover: Day? = nil) -> ReportPeriod {
+        let single = ReportPeriod(holding: day, length: length(of: form, on: day, changeover: changeover))
+        return form.isCumulative ? single.cumulative : single
+    }
+
+    /// Returns the newest official period that ended before a day.
+    package static func period(of form: Form, before day: Day) -> ReportPeriod {
+        let running = ReportPeriod(holding: day, length: length(of: form, on: day))
+        return period(of: form, holding: running.firstDay.adding(days: -1))
+    }
+
+    /// Returns the first official period that ends after a day.
+    package static func period(of form: Form, after day: Day) -> ReportPeriod {
+        period(of: form, holding: day.adding(days: 1))
+    }
+
+    /// Returns the official periods of all forms with a due day in the range, by due day, then in the order of the
+    /// schedule. A period has the forms of the edition on its last day, by which it is counted.
+    package static func rows(
+        catalogue: Catalogue, due days: ClosedRange<Day>, asOf day: Day, changeover: Day? = nil
+    ) -> [DueRow] {
         var rows: [(row: DueRow, place: Int)] = []
-        for edition in catalogue.editions {
-            for (place, form) in edition.forms.enumerated() {
-                // A due day is at most two months after the end of its period.
-                var period = ReportPeriod(holding: days.lowerBound.adding(months: -6), length: length(of: form))
-                while period.firstDay <= days.upperBound {
-                    defer { period = period.next }
-                    guard catalogue.edition(on: period.lastDay) === edition else { continue }
-                    // The holidays after the period can be those of a later edition.
-                    let calendar = catalogue.edition(on: period.lastDay.adding(days: form.dueDay ?? 0)).calendar
-                    if let row = row(form, period: period, asOf: day, calendar: calendar), days.contains(row.due) {
-                        rows.append((row, place))
-                    }
-                }
+        // A due day is at most two months after the end of its period.
+        var month = ReportPeriod(holding: days.lowerBound.adding(months: -6), length: .month)
+        while month.firstDay <= days.upperBound {
+            let end = month.lastDay
+            for (place, form) in catalogue.edition(on: end).forms.enumerated() {
+                let official = period(of: form, holding: end, changeover: changeover)
+                // The holidays after the period can be those of a later edition.
+                let calendar = catalogue.edition(on: end.adding(days: form.dueDay ?? 0)).calendar
+                guard official.lastDay == end,
+                    let due = row(form, period: official, asOf: day, calendar: calendar, changeover: changeover),
+                    days.contains(due.due)
+                else { continue }
+                rows.append((due, place))
             }
+            month = month.next
         }
         return rows.sorted { ($0.row.due, $0.place) < ($1.row.due, $1.place) }.map(\.row)
     }
 
     /// Returns the row of a form for a period; nil if the form is not in the schedule.
-    package static func row(_ form: Form, period: ReportPeriod, asOf day: Day, calendar: Calendar) -> DueRow? {
-        guard let due = dueDay(of: form, period: period, calendar: calendar) else { return nil }
+    package static func row(
+        _ form: Form, period: ReportPeriod, asOf day: Day, calendar: Calendar, changeover: Day? = nil
+    ) -> DueRow? {
+        guard let due = dueDay(of: form, period: period, calendar: calendar, changeover: changeover) else { return nil }
         return DueRow(
             form: form.key, code: form.code, labels: form.labels, period: period, due: due, isLate: day > due,
             lacks: form.indicators.isEmpty ? form.lacks : nil)

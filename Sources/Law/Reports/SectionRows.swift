@@ -2,49 +2,106 @@ import Law
 
 /// The rows of a section, with a row for each code of its outlines, and the way from a card's codes to its rows.
 struct SectionRows: Sendable {
-    /// The rows that read the same field.
-    struct Division: Sendable {
-        /// Nil for the rows that count all cards.
-        let path: FieldPath?
-        /// True if the rows also count the cards that stand beside the totals.
-        let countsBeside: Bool
-        fileprivate var rowsByCode: [String: [Int]] = [:]
-        /// Rows that count a card with none of these codes.
-        fileprivate var negated: [(row: Int, codes: Set<String>)] = []
-
-        /// Returns the positions of the rows in which a card counts.
-        func rows(ofCardWith codes: [String]) -> Set<Int> {
-            Set(codes.flatMap { rowsByCode[$0] ?? [] } + negated.filter { $0.codes.isDisjoint(with: codes) }.map(\.row))
+    /// A test of the codes in one field.
+    struct Choice: Sendable {
+        enum Rule: Sendable {
+            case oneOf(Set<String>)
+            case noneOf(Set<String>)
+            case absent
         }
 
-        /// Returns the test for the cards of a row; nil for a row of another division.
-        func test(ofRow row: Int, in column: FactColumn?) -> FactTest? {
-            if let codes = negated.first(where: { $0.row == row })?.codes {
-                return column.map { .not(.isOneOf($0, codes.map(FactValue.text))) } ?? .always
+        var path: FieldPath
+        var rule: Rule
+
+        fileprivate func holds(for codes: [String]) -> Bool {
+            switch rule {
+            case .oneOf(let own): codes.contains { own.contains($0) }
+            case .noneOf(let own): !codes.contains { own.contains($0) }
+            case .absent: codes.isEmpty
             }
-            let codes = rowsByCode.filter { $0.value.contains(row) }.keys
-            return codes.isEmpty ? nil : column.map { .isOneOf($0, codes.map(FactValue.text)) }
+        }
+
+        fileprivate func test(_ binder: FactBinder) throws(FormDefect) -> FactTest {
+            let column = try binder.column(path)
+            return switch rule {
+            case .oneOf(let own): .isOneOf(column, own.sorted().map(FactValue.text))
+            case .noneOf(let own): .not(.isOneOf(column, own.sorted().map(FactValue.text)))
+            case .absent: .not(.present(column))
+            }
+        }
+    }
+
+    /// The cards that give one number of a row in each column.
+    struct Line: Sendable {
+        var row: Int
+        var role: SectionTable.Role
+        var choices: [Choice]
+
+        func test(_ binder: FactBinder) throws(FormDefect) -> FactTest {
+            var test = FactTest.always
+            for choice in choices { test = test.and(try choice.test(binder)) }
+            return test
+        }
+    }
+
+    /// The lines that one plan answers by grouping.
+    struct Division: Sendable {
+        let condition: Condition
+        /// True if the lines also count the cards that stand beside the totals.
+        let countsBeside: Bool
+        fileprivate(set) var paths: [FieldPath] = []
+        private(set) var lines: [Line] = []
+        /// Positions of lines by the codes that their first choice demands. An outline has hundreds of lines.
+        private var byCode: [String: [Int]] = [:]
+        private var others: [Int] = []
+
+        fileprivate init(condition: Condition, countsBeside: Bool) {
+            self.condition = condition
+            self.countsBeside = countsBeside
+        }
+
+        fileprivate mutating func add(_ line: Line) {
+            if case .oneOf(let codes)? = line.choices.first?.rule {
+                for code in codes { byCode[code, default: []].append(lines.count) }
+            } else {
+                others.append(lines.count)
+            }
+            lines.append(line)
+        }
+
+        /// Returns the lines in which a card counts.
+        ///
+        /// - Parameter values: the card's value in each of `paths`.
+        func lines(ofCardWith values: some Sequence<FactValue>) -> [Line] {
+            var codes: [FieldPath: [String]] = [:]
+            // The value of a set is written as `,A,B,`.
+            for case (let path, .text(let text)) in zip(paths, values) {
+                codes[path] = text.split(separator: ",").map(String.init)
+            }
+            let possible = Set(others + codes.values.joined().flatMap { byCode[$0] ?? [] })
+            return possible.map { lines[$0] }.filter { $0.choices.allSatisfy { $0.holds(for: codes[$0.path] ?? []) } }
         }
     }
 
     private(set) var all: [SectionTable.Row] = []
     private(set) var divisions: [Division] = []
+    private let kind: CardKind
+    private let edition: Edition
 
     /// Code of the row for cards without any code of an outline.
     private static let restCode = "OTHER"
+    /// A plan has at most three groups, and the first is the territory.
+    private static let pathsMost = 2
 
     init(_ section: FormSection, kind: CardKind, edition: Edition) {
+        self.kind = kind
+        self.edition = edition
         for rows in section.rows {
             switch rows {
-            case .one(let row):
-                add(
-                    .init(code: row.code, labels: row.labels, depth: row.depth), codes: row.codes,
-                    isNegated: row.isNegated, to: division(by: row.path, countsBeside: false))
+            case .one(let row): add(row, depth: row.depth, within: nil)
             case .outline(let outline):
-                let set = kind.field(outline.path.field)
-                let field = outline.path.member.map { number in set?.members.first { $0.number == number } } ?? set
                 // The form has no rows for articles of a former Code, so they count in the row for the rest.
-                let list = field?.codeList.flatMap(edition.codeList)
+                let list = edition.field(at: outline.path, of: kind)?.codeList.flatMap(edition.codeList)
                 add(outline, codes: list.map { list in list.codes.filter { !list.isFormer($0.code) } } ?? [])
             }
         }
@@ -52,7 +109,6 @@ struct SectionRows: Sendable {
 
     /// Adds the headings with their codes, then the row for the rest, then the codes without a heading.
     private mutating func add(_ outline: FormSection.Outline, codes: [Code]) {
-        let division = division(by: outline.path, countsBeside: true)
         let sorted = codes.map { (code: $0, numbers: Self.numbers(in: $0.code)) }.sorted {
             $0.numbers == $1.numbers ? $0.code.code < $1.code.code : $0.numbers.lexicographicallyPrecedes($1.numbers)
         }
@@ -61,36 +117,54 @@ struct SectionRows: Sendable {
         for word in named + byWord.keys.filter({ !$0.isEmpty && !named.contains($0) }).sorted() {
             guard let own = byWord[word] else { continue }
             let labels = outline.headings.first { $0.word == word }?.labels ?? Labels(en: word, kk: word, ru: word)
-            let heading = SectionTable.Row(code: outline.attribute + " " + word, labels: labels, depth: 0)
-            add(heading, codes: own.map(\.code), to: division)
-            for code in own { add(code, depth: 1, to: division) }
+            all.append(.init(code: outline.attribute + " " + word, labels: labels, depth: 0))
+            count(.figure, [Choice(path: outline.path, rule: .oneOf(Set(own.map(\.code))))])
+            for code in own { add(code, of: outline, depth: 1) }
         }
-        let rest = SectionTable.Row(code: Self.restCode, labels: outline.rest, depth: 0)
-        add(rest, codes: codes.map(\.code), isNegated: true, to: division)
-        for code in byWord[""] ?? [] { add(code, depth: 0, to: division) }
+        all.append(.init(code: Self.restCode, labels: outline.rest, depth: 0))
+        count(.figure, [Choice(path: outline.path, rule: .noneOf(Set(codes.map(\.code))))])
+        for code in byWord[""] ?? [] { add(code, of: outline, depth: 0) }
     }
 
-    private mutating func add(_ code: Code, depth: Int, to division: Int) {
-        add(.init(code: code.code, labels: code.labels, depth: depth), codes: [code.code], to: division)
+    private mutating func add(_ code: Code, of outline: FormSection.Outline, depth: Int) {
+        let choice = Choice(path: outline.path, rule: .oneOf([code.code]))
+        let optional = outline.optionalFields[code.code]
+        all.append(.init(code: code.code, labels: code.labels, depth: depth, optionalField: labels(of: optional)))
+        count(.figure, [choice])
+        // The row has no candidates, so it never becomes unknown.
+        if let optional { count(.unstated, [choice, Choice(path: optional, rule: .absent)]) }
+        for row in outline.parts[code.code] ?? [] { add(row, depth: depth + 1, within: choice) }
     }
 
-    private mutating func add(_ row: SectionTable.Row, codes: [String], isNegated: Bool = false, to division: Int) {
-        if isNegated {
-            divisions[division].negated.append((all.count, Set(codes)))
-        } else {
-            for code in codes { divisions[division].rowsByCode[code, default: []].append(all.count) }
-        }
-        all.append(row)
+    /// - Parameter parent: the code of an outline whose cards the row divides.
+    private mutating func add(_ row: FormSection.Row, depth: Int, within parent: Choice?) {
+        let optional = row.isOptional ? row.path : nil
+        all.append(.init(code: row.code, labels: row.labels, depth: depth, optionalField: labels(of: optional)))
+        let (outer, codes) = (parent.map { [$0] } ?? [], Set(row.codes))
+        let own = row.path.map { [Choice(path: $0, rule: row.isNegated ? .noneOf(codes) : .oneOf(codes))] } ?? []
+        count(.figure, outer + own, if: row.condition, countsBeside: parent != nil)
+        guard let optional else { return }
+        count(.candidates, outer, if: row.condition, countsBeside: parent != nil)
+        count(
+            .unstated, outer + [Choice(path: optional, rule: .absent)], if: row.condition, countsBeside: parent != nil)
     }
 
-    /// Returns the position of a division, and adds the division if it is new.
-    private mutating func division(by path: FieldPath?, countsBeside: Bool) -> Int {
-        if let known = divisions.firstIndex(where: { $0.path == path && $0.countsBeside == countsBeside }) {
-            return known
-        }
-        divisions.append(Division(path: path, countsBeside: countsBeside))
-        return divisions.count - 1
+    /// Adds a line of the last row to the first division that has room for its fields.
+    private mutating func count(
+        _ role: SectionTable.Role, _ choices: [Choice], if condition: Condition = .always, countsBeside: Bool = true
+    ) {
+        let paths = choices.map(\.path)
+        let place =
+            divisions.firstIndex {
+                $0.condition == condition && $0.countsBeside == countsBeside
+                    && Set($0.paths + paths).count <= Self.pathsMost
+            } ?? divisions.count
+        if place == divisions.count { divisions.append(Division(condition: condition, countsBeside: countsBeside)) }
+        for path in paths where !divisions[place].paths.contains(path) { divisions[place].paths.append(path) }
+        divisions[place].add(Line(row: all.count - 1, role: role, choices: choices))
     }
+
+    private func labels(of path: FieldPath?) -> Labels? { path.flatMap { edition.field(at: $0, of: kind) }?.labels }
 
     /// Returns the numbers in a code. They order articles as the law does: 99, 188, 188-1, 189.
     private static func numbers(in code: String) -> [Int] {

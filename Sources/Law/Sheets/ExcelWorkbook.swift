@@ -21,8 +21,10 @@ struct ExcelWorkbook {
         self.budget = budget
     }
 
-    /// Returns the sheets, or nil if the file is no Excel workbook. Hidden sheets have no rows.
-    mutating func sheets() throws(FileProblem) -> [Workbook.Sheet]? {
+    /// Returns the sheets, or nil if the file is no Excel workbook.
+    ///
+    /// - Parameter readsHidden: false to leave hidden sheets without rows.
+    mutating func sheets(readsHidden: Bool = false) throws(FileProblem) -> [Workbook.Sheet]? {
         guard let path = try relations(of: "").first(where: { $0.type == "officedocument" })?.target else {
             if file.names.contains("xl/workbook.xml") { throw .missingPart("_rels/.rels") }
             return nil
@@ -35,7 +37,7 @@ struct ExcelWorkbook {
         let byID = Dictionary(related.map { ($0.id, $0) }) { first, _ in first }
         var sheets: [Workbook.Sheet] = []
         for (sheet, id) in listed {
-            guard !sheet.isHidden else {
+            guard readsHidden || !sheet.isHidden else {
                 sheets.append(sheet)
                 continue
             }
@@ -43,7 +45,9 @@ struct ExcelWorkbook {
             // A sheet can be a chart.
             guard relation.type == "worksheet" else { continue }
             var markup = try open(relation.target)
-            sheets.append(try reading.sheet(named: sheet.name, &markup, &budget))
+            var read = try reading.sheet(named: sheet.name, &markup, &budget)
+            read.isHidden = sheet.isHidden
+            sheets.append(read)
         }
         return sheets
     }

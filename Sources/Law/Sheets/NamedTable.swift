@@ -49,7 +49,12 @@ package struct NamedTable {
         switch FileKind(head: Array(file.prefix(64))) {
         case .text, .empty: tables = [("Line", try textRows(file))]
         case .zip:
-            guard let book = try Workbook(ZipFile(file), byteLimit: 4 * Self.byteLimit) else { throw other }
+            guard let book = try Workbook(ZipFile(file), byteLimit: 4 * Self.byteLimit, readsHidden: true) else {
+                throw other
+            }
+            if let hidden = book.sheets.first(where: { $0.isHidden && !$0.rows.isEmpty }) {
+                throw Fault(what: "The sheet \(hidden.name) is hidden.", remedy: "Show the sheet, or delete it.")
+            }
             tables = book.sheets.filter { !$0.isHidden }.map { ("Sheet \($0.name), row", $0.rows) }
         default: throw other
         }

@@ -14,7 +14,9 @@ package enum PersonList {
             let text = try decoded(file)
             (tables, isEncodingGuessed) = ([("", try textRows(text.bytes))], text.isGuessed)
         case .zip:
-            guard let book = try Workbook(ZipFile(file), byteLimit: 4 * byteLimit) else { throw noTable }
+            guard let book = try Workbook(ZipFile(file), byteLimit: 4 * byteLimit, readsHidden: true) else {
+                throw noTable
+            }
             tables = book.sheets.map { ($0.name, $0.rows) }
         default: throw noTable
         }

@@ -155,6 +155,14 @@ package struct TableReader: Sendable {
     /// Headings of columns that are no field of a card.
     package var ownColumns: [String] { head.ownColumns }
 
+    /// True if a card has content in one of these columns.
+    package func fillsOwnColumn(_ card: TableCard) -> Bool {
+        !head.ownColumns.isEmpty
+            && card.rows.contains { cells in
+                zip(head.headings, cells).contains { !$1.isEmpty && head.ownColumns.contains($0) }
+            }
+    }
+
     /// Recognises totals and signatures by their first word.
     private func summary(_ filled: [String]) -> LeftOut? {
         let width = head.filled.count

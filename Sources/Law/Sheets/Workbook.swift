@@ -42,10 +42,14 @@ package struct Workbook: Sendable {
     static let columnLimit = 2000
 
     /// Returns nil if the zip file is no workbook.
-    package init?(_ file: ZipFile, byteLimit: Int = Workbook.byteLimit) throws(FileProblem) {
+    ///
+    /// - Parameter readsHidden: true if the caller needs the rows of hidden sheets.
+    package init?(
+        _ file: ZipFile, byteLimit: Int = Workbook.byteLimit, readsHidden: Bool = false
+    ) throws(FileProblem) {
         let budget = MemoryBudget(limit: byteLimit)
         var excel = ExcelWorkbook(file, budget)
-        var sheets = try excel.sheets()
+        var sheets = try excel.sheets(readsHidden: readsHidden)
         if sheets == nil { sheets = try OpenDocument.sheets(of: file, budget) }
         guard let sheets else { return nil }
         // The lists in a workbook that `WorkbookWriter` has made are no sheet for people.

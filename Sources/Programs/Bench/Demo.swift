@@ -34,6 +34,7 @@ package struct Demo {
         generators = try codes.prefix(territories ?? codes.count).map { code in
             var settings = GeneratorSettings(territory: code, count: cards, seed: 1, from: first, to: today)
             settings.size = .shareOfCountry
+            settings.hasHistories = true
             // Each sender costs signed decisions that every node applies.
             settings.usesFirstBodiesOnly = true
             return try DocumentGenerator(catalogue: catalogue, settings: settings)

@@ -107,7 +107,7 @@ struct FormsBench {
 
     private static func forms(of edition: Edition, holding day: Day) -> [FormCounting] {
         edition.forms.compactMap { form in
-            let period = ReportPeriod(holding: day, length: ReportSchedule.length(of: form))
+            let period = ReportSchedule.period(of: form, holding: day)
             return try? FormCounting(form: form, edition: edition, period: period)
         }
     }
@@ -187,7 +187,7 @@ struct FormsBench {
                 let counted = try peer.count(question.counting, by: question.queries, rounds: Self.rounds)
                 try Self.compare(counted.figures, of: peer, with: question.answer)
                 return Figure(.report, "form \(form)", "ms", rounds: own, beside: peer.name, counted.milliseconds) {
-                    peer.name == "DuckDB" ? .atMost($0) : nil
+                    peer.name == "DuckDB" ? .atMost(form == Self.usualForm ? $0 / 2 : $0) : nil
                 }
             }
     }

@@ -15,6 +15,10 @@ struct PlanQueries {
     private(set) var columns: [String: Set<Column>] = [:]
     /// Columns by which a query finds the rows of a join, by card kind.
     private(set) var keys: [String: Set<String>] = [:]
+    /// Derivation for the current form; nil until a query reads the state of an offence.
+    private var offences: OffenceQuery?
+    /// Accounting days of the current query, and its aliases with derived columns.
+    private var current: (days: ClosedRange<Day>?, aliases: Set<String>) = (nil, [])
 
     /// Rows of one kind under a name in the query.
     private struct Rows {
@@ -33,6 +37,7 @@ struct PlanQueries {
 
     /// Returns the queries of a form. Each row of an answer has the place of the first equal plan, the value, and the
     /// groups of all plans of the query, beginning with the territory. Duties are no facts, and are left out.
+    /// Statements around the queries derive the states of offences, if the plans need them.
     mutating func queries(of plans: [CountPlan]) -> [String] {
         var shared: [CountPlan: [Int]] = [:]
         for (place, plan) in plans.enumerated() where plan.kind != CountPlan.duties {
@@ -40,9 +45,23 @@ struct PlanQueries {
             source.groups = plan.groups.filter { if case .elements = $0 { true } else { false } }
             shared[source, default: []].append(place)
         }
-        return shared.sorted { $0.value[0] < $1.value[0] }.map {
-            query($0.key, $0.value.map { ($0, plans[$0].groups) })
+        let earlier = columns
+        (columns, offences) = ([:], nil)
+        defer { columns.merge(earlier) { $0.union($1) } }
+        var queries: [String] = []
+        for (plan, places) in shared.sorted(by: { $0.value[0] < $1.value[0] }) {
+            current = (plan.accounted, [])
+            var text = query(plan, places.map { ($0, plans[$0].groups) })
+            for alias in current.aliases {
+                let stored = Self.table(of: offences?.kind ?? plan.kind)
+                text = text.replacing("\(stored) AS \(alias)", with: "\(OffenceQuery.table) AS \(alias)")
+            }
+            queries.append(text)
         }
+        guard var derivation = offences else { return queries }
+        let creation = derivation.statement(copying: columns[derivation.kind, default: []].map(\.name).sorted())
+        columns.merge(derivation.columns) { $0.union($1) }
+        return [creation] + queries + ["DROP TABLE \(OffenceQuery.table);"]
     }
 
     private mutating func query(_ plan: CountPlan, _ uses: [(place: Int, groups: [CountPlan.Group])]) -> String {
@@ -54,10 +73,10 @@ struct PlanQueries {
             conditions += " AND element.code <> ''"
         }
         let value = measure(plan.measure, rows, source: &source)
-        let territory = cell("territory", isNumber: false, rows)
+        let territory = cell(plan.territory, rows)
         var sets: [(place: Int, cells: [String])] = []
         for use in uses {
-            let cells = use.groups.map { group($0, rows) }
+            let cells = use.groups.map { $0 == .territory ? territory : group($0, rows) }
             if !sets.contains(where: { $0.cells == cells }) { sets.append((use.place, cells)) }
         }
         let all = Set(sets.flatMap(\.cells)).sorted { ($0 == territory ? 0 : 1, $0) < ($1 == territory ? 0 : 1, $1) }
@@ -118,7 +137,7 @@ struct PlanQueries {
             if later.other == nil, let beside = join.joins.first, let column = beside.later?.other {
                 day = "(SELECT max(\(cell(column, other.joined(beside.kind)))) FROM \(partners(beside, of: other)))"
             }
-            found += " AND \(day) " + (later.own.map { "> \(cell($0, rows))" } ?? "IS NOT NULL")
+            found += " AND \(day) " + (later.own.map { "> \(cell($0, rows)) + (\(later.shift))" } ?? "IS NOT NULL")
         }
         let own = (join.exists ? "" : "NOT ") + "EXISTS (\(found))"
         return "(" + ([own] + join.alternatives.map { condition($0, rows) }).joined(separator: " OR ") + ")"
@@ -129,6 +148,7 @@ struct PlanQueries {
         let other = rows.joined(join.kind)
         let pairs = join.keys.map { key in
             switch key {
+            case .columns(let own, .cardName): (cell(own, rows), cell("name", isNumber: false, other))
             case .columns(let own, let joined): (cell(own, rows), cell(joined, other))
             case .reference(let joined): (cell("name", isNumber: false, rows), cell(joined, other))
             case .subject(let own, let joined): (cell("subject_\(own)", rows), cell("subject_\(joined)", other))
@@ -175,7 +195,17 @@ struct PlanQueries {
     // MARK: Words
 
     private mutating func cell(_ column: FactColumn, _ rows: Rows) -> String {
-        cell("f_" + column.name, isNumber: ![.text, .textSet].contains(column.storage), rows)
+        if let derived = column.offence {
+            let since = rows.depth == 0 ? current.days?.lowerBound : nil
+            var derivation = offences ?? OffenceQuery(for: derived, since: since)
+            derivation.since = since.flatMap { own in derivation.since.map { min($0, own) } }
+            let name = derivation.use(derived)
+            offences = derivation
+            current.aliases.insert(rows.alias)
+            return "\(rows.alias).\(name)"
+        }
+        let name = column == .territory ? "territory" : column == .accountingDay ? "day" : "f_" + column.name
+        return cell(name, isNumber: ![.text, .textSet].contains(column.storage), rows)
     }
 
     private mutating func cell(_ name: String, isNumber: Bool = true, _ rows: Rows) -> String {

@@ -10,7 +10,7 @@ package struct AccountCommands: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "account",
         abstract: "Show the national registers (the law's special accounts). Only the centre holds them.",
-        subcommands: [AccountList.self, AccountShow.self, AccountCount.self])
+        subcommands: [AccountList.self, AccountShow.self, AccountCount.self, AccountUndecided.self, AccountDecide.self])
 
     package init() {}
 }
@@ -214,7 +214,8 @@ struct AccountShow: NodeCommand {
             "entry \(account.number): \(names.state(of: account))",
             WantedWords.subject(of: account, in: names.language),
         ]
-        let lines = (heads + facts + [names.about(account.substance)] + ties.compactMap(\.self)).filter { !$0.isEmpty }
+        let details = names.gaps(account.standing) + facts + [names.about(account.substance)]
+        let lines = (heads + details + ties.compactMap(\.self)).filter { !$0.isEmpty }
             .map { Table.wrapped(DisplayText.printable($0), width: Table.screenWidth ?? 120) }
         var table = names.language.table(.text("day"), .text("state"), .text("basis"))
         for change in account.history {

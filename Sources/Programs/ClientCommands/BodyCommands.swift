@@ -12,11 +12,11 @@ struct OfficeOptions: ParsableArguments {
 
     func change(
         _ verb: BodyChangeRequest.Verb, _ territory: String, successor: String? = nil, name: String? = nil,
-        node: String? = nil
+        node: String? = nil, force: String? = nil
     ) async throws {
         var request = BodyChangeRequest(
             verb: verb, territory: territory, successor: successor, name: name, isDryRun: dryRun, act: act.fields)
-        request.node = node
+        (request.node, request.force) = (node, force ?? "")
         try await Self.send(request, connection, json: json)
     }
 
@@ -29,7 +29,7 @@ struct OfficeOptions: ParsableArguments {
     static func text(_ answer: BodyAnswer, successor: String?) -> String {
         var lines: [String] = []
         if !answer.closes.isEmpty {
-            var table = Table(.text("closed node"), .number("author"), .number("frontier"), .number("backlog"))
+            var table = Table(.text("node"), .number("author"), .number("frontier"), .number("backlog"))
             for node in answer.closes {
                 table.add(
                     node.name, String(node.author), DisplayText.grouped(node.frontier),
@@ -41,9 +41,31 @@ struct OfficeOptions: ParsableArguments {
             lines.append("up to \(DisplayText.grouped(answer.records)) records go to \(successor) in the background")
         }
         if !answer.warning.isEmpty { lines.append("warning: \(answer.warning)") }
-        lines.append(answer.isDone ? "done" : "nothing was changed")
+        if answer.isDone, !answer.awaited.isEmpty {
+            lines.append(
+                """
+                \(answer.territory) is being closed: the centre accepts the log of \
+                \(answer.awaited.joined(separator: ", ")) until the node has acknowledged that, and names the \
+                office as a gap. Follow it with `esep territory show \(answer.territory)`.
+                """)
+        } else {
+            lines.append(answer.isDone ? "done" : "nothing was changed")
+        }
         if let token = answer.token { lines.append("the new node joins with: \(token)") }
         return lines.joined(separator: "\n")
+    }
+}
+
+/// Option of the commands that can cut off a node's log.
+struct AbandonOption: ParsableArguments {
+    @Option(
+        help: ArgumentHelp(
+            "Abandon the entries that the nodes have not delivered: type \"\(MemberChangeRequest.sentence)\".",
+            valueName: "sentence"))
+    var forceUnsafe: String?
+
+    mutating func validate() throws {
+        if forceUnsafe?.isEmpty == true { throw ValidationError("--force-unsafe needs its sentence.") }
     }
 }
 
@@ -69,10 +91,13 @@ struct TerritoryRetire: Command {
         commandName: "retire",
         abstract: "Close a merged or abolished territory and transfer its records. Centre only; audited.",
         discussion: """
-            The centre then refuses the territory's nodes, and they become read-only. Entries that they have not sent \
-            are no longer accepted: check the backlog with --dry-run first. The successor receives the whole history \
-            of every record from the centre. If the territory is split, first transfer the cases of the other parts \
-            with `esep record transfer`.
+            Each node stops registering when it learns of the closure. The centre accepts its log, by connection or \
+            bundle, until the node has acknowledged that. National results name the office as a gap meanwhile. The \
+            successor receives the whole history of every record from the centre. If the territory is split, first \
+            transfer the cases of the other parts with `esep record transfer`.
+
+            If a node is lost for good, repeat the command with --force-unsafe. If an earlier version has closed the \
+            office and cut off entries, repeat the command without it: the centre then accepts those logs again.
 
               esep territory retire KZ-47 --successor KZ-61 --act 12-o \\
                 --basis "decree 887" --dry-run --data centre-1
@@ -82,7 +107,11 @@ struct TerritoryRetire: Command {
     @Option(help: "The territory that receives the records. Default: only the centre keeps them.")
     var successor: String?
     @OptionGroup var options: OfficeOptions
-    func execute() async throws { try await options.change(.retire, territory, successor: successor) }
+    @OptionGroup var abandon: AbandonOption
+
+    func execute() async throws {
+        try await options.change(.retire, territory, successor: successor, force: abandon.forceUnsafe)
+    }
 }
 
 struct TerritoryReseat: Command {
@@ -94,6 +123,9 @@ struct TerritoryReseat: Command {
             writer of one log). Its registration numbers contain the seat, so no number is assigned twice. With \
             --node, only that node is closed, and the others continue.
 
+            A node with a backlog, or an offline node without a connected partner, needs --force-unsafe. Only \
+            `esep node adopt` at the new node can then bring its entries to the centre.
+
               esep territory reseat KZ-75 --act 3-o --basis "new building" --data centre-1
             """)
 
@@ -101,12 +133,14 @@ struct TerritoryReseat: Command {
     @Option(help: "Close only this node: its name or seat in `esep territory list`. Default: all nodes.") var node:
         String?
     @OptionGroup var options: OfficeOptions
-    func execute() async throws { try await options.change(.reseat, territory, node: node) }
+    @OptionGroup var abandon: AbandonOption
+
+    func execute() async throws { try await options.change(.reseat, territory, node: node, force: abandon.forceUnsafe) }
 }
 
 struct RecordTransferCommand: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "transfer", abstract: "Transfer records to another territory. Centre only; audited.",
+        commandName: "transfer", abstract: "Transfer records to another territory. Needs the centre; audited.",
         discussion: """
             The target territory receives the whole history of each record and all later entries from the centre, with \
             the keys to read them. Territories that held it before keep receiving the record, unless --release is given.

@@ -24,6 +24,7 @@ struct ClusterStatusCommand: NodeCommand {
             let node: NodeStatusAnswer = try await client.ask(.showNode)
             Console.say(Self.text(status))
             Console.say("traffic: \(lineText(raw: node.lineBytesRaw, sent: node.lineBytesSent))")
+            if node.isInSetup { Console.say(SetupText.running) }
             if let cap = node.cap { Console.say("cap: \(FreshnessText.text(cap))") }
             for warning in node.warnings { Console.say("warning: \(warning)") }
         }

@@ -23,9 +23,7 @@ extension Command {
     }
 
     package func run() async throws {
-        for name in Self.repeatedOptions(in: CommandLine.arguments) {
-            Console.complain("--\(name) is given more than once. Only its last value is used.")
-        }
+        if !(self is any PrintsForOthers) { SecretFolder.protectOutput() }
         let result: Result<Void, any Error>
         do {
             result = .success(try await explainErrors())
@@ -39,6 +37,7 @@ extension Command {
 
     private func explainErrors() async throws {
         do {
+            try Self.checkRepeatedOptions(in: CommandLine.arguments)
             try await execute()
         } catch let exit as ExitCode {
             throw exit

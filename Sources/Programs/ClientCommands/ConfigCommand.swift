@@ -13,23 +13,20 @@ struct ClusterConfig: NodeCommand {
 
               esep cluster config --data centre-1
 
-            By default, nodes accept documents of senders that are not registered (`esep sender register`), and \
-            `esep record show` marks them. To refuse them:
+            A new cluster is in setup, and permissive. Setup ends for good when two operators and two supervisors of \
+            the centre have accounts with IINs (`esep officer add`). Personal data then need a sign-in, --basis and \
+            --purpose, and cards of unregistered senders are held. With two operators, you can end setup earlier:
+
+              esep cluster config --officers required --act 7-o \\
+                --basis "Law 94-V Art. 22" --data centre-1
+
+            To refuse the cards of unregistered senders, instead of holding them:
 
               esep cluster config --unregistered-senders refuse --act 5-o \\
                 --basis "Law 510 Art. 1(13)" --data centre-1
 
-            By default, records, registers, discrepancies and conflicts can be read without --basis and --purpose. To \
-            refuse such queries at every node that has received the setting:
+            After setup, loosening a setting needs two operators who have signed in:
 
-              esep cluster config --looks-without-basis refuse --act 6-o \\
-                --basis "Law 510 Art. 12" --data centre-1
-
-            By default, an OS user with access to a node's socket may use every operation. To require every caller to \
-            authenticate as an officer (esep officer add), or to lift this requirement:
-
-              esep cluster config --officers required --act 7-o \\
-                --basis "Law 94-V Art. 22" --data centre-1
               esep cluster config --officers optional --act 8-o --basis "order" \\
                 --data centre-1
 
@@ -113,6 +110,7 @@ struct ClusterConfig: NodeCommand {
             } else {
                 config = try await client.ask(.showConfig)
             }
+            SetupText.announceEnd(if: config.endsSetup)
             guard !json else { return Console.say(config.json) }
             Console.say(ConfigText.text(config))
             // A territory's node without a line cannot list territories, but knows the settings above.
@@ -131,12 +129,14 @@ struct ClusterConfig: NodeCommand {
 /// Text of the cluster's settings.
 enum ConfigText {
     static func text(_ config: ConfigAnswer) -> String {
-        """
-        unregistered senders: \(config.takesUnregisteredSenders ? "taken and marked" : "refused")
-        audited reads without a basis: \(config.answersLooksWithoutBasis ? "answered" : "refused")
-        officers: \(config.requiresOfficers ? "required" : "optional")
-        approval of loads: \(config.requiresLoadApproval ? "required" : "optional")
-        prefix of ambiguous articles: \(config.requiresArticlePrefix ? "required" : "optional")
-        """
+        let accepted = config.isInSetup ? "taken and marked" : "stored and held"
+        return """
+            unregistered senders: \(config.takesUnregisteredSenders ? accepted : "refused")
+            audited reads without a basis: \(config.answersLooksWithoutBasis ? "answered" : "refused")
+            officers: \(config.requiresOfficers ? "required" : "optional")
+            approval of loads: \(config.requiresLoadApproval ? "required" : "optional")
+            prefix of ambiguous articles: \(config.requiresArticlePrefix ? "required" : "optional")
+            \(config.isInSetup ? SetupText.running : "setup: ended")
+            """
     }
 }

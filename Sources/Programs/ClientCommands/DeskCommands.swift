@@ -13,7 +13,10 @@ package struct DeskCommands: AsyncParsableCommand {
             Officers decide it step by step. These commands work offline, except for steps and responses that belong \
             to the centre.
             """,
-        subcommands: [DeskList.self, DeskShow.self, DeskTake.self, DeskLetter.self, DeskAnswer.self, DeskSearches.self])
+        subcommands: [
+            DeskList.self, DeskShow.self, DeskTake.self, DeskLetter.self, DeskAnswer.self, DeskSearches.self,
+            DeskApplicants.self,
+        ])
 
     package init() {}
 }

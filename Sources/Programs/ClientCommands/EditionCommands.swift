@@ -147,7 +147,7 @@ struct CatalogueCheck: NodeCommand {
 
 struct CatalogueEnact: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "enact", abstract: "Enact an edition for the whole country. Centre only.",
+        commandName: "enact", abstract: "Enact an edition for the whole country. Needs the centre.",
         discussion: """
             The centre checks the edition, signs it with the cluster's CA key, commits it and sends it to every \
             territory. Each document is validated against the edition in force on the document's own date. A refused \

@@ -10,11 +10,14 @@ final class ExportFile {
     /// Cursor in the last checkpoint; nil if the export starts from the beginning.
     private(set) var cursor: String?
     private var end: UInt64 = 0
+    /// True if this command has created the file.
+    private let isNew: Bool
 
     /// Bytes that are read of each line. A checkpoint is shorter.
     private static let headBytes = 512
 
     init(_ path: String) throws {
+        isNew = !FileManager.default.fileExists(atPath: path)
         let descriptor = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0o600)
         guard descriptor >= 0 else {
             throw Failure(
@@ -31,7 +34,13 @@ final class ExportFile {
         guard header.starts(with: try handle.read(upToCount: header.count) ?? Data()) else {
             throw refusal("exists and is not an export")
         }
+        SecretFolder.protect(descriptor)
         try findCheckpoint()
+    }
+
+    /// Deletes a new file without a page, so that a refused export leaves nothing behind.
+    func deleteIfUnused() {
+        if isNew, end == 0 { unlink(path) }
     }
 
     private func refusal(_ reason: String) -> Failure {

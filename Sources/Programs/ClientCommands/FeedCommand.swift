@@ -17,6 +17,9 @@ package struct FeedCommand: Command {
               esep feed statistics --basis "order 12" --purpose research \\
                 --data centre-2 | psql analysis
 
+            After setup, sign in as an analyst or a supervisor first. A scheduled job gives an analyst's token \
+            instead, with --token-file: see `esep officer token --help`.
+
             The feed is divided into pages. For an incremental update, pass the list of pages that the database \
             already has. Only the changes are printed:
 
@@ -99,14 +102,14 @@ package struct FeedCommand: Command {
 
     private func feedPostgreSQL(_ known: [UInt64: String]) async throws {
         try await connection.withClient { client in
-            Self.write(Self.beginning + Self.check(known))
             var walk = FeedWalk(known: known)
             var ending = ""
             while let asked = walk.page, Console.hasReader {
                 let answer: FeedAnswer = try await client.ask(
                     .feedFacts, query: [("database", database)] + walk.query + reasons.given)
                 if asked == 0 {
-                    Self.write(Self.check(answer.position))
+                    // Written after the first response, so that a refused feed changes nothing in the database.
+                    Self.write(Self.beginning + Self.check(known) + Self.check(answer.position))
                     ending = Self.ending(answer)
                 }
                 Self.write(answer.sql)

@@ -7,7 +7,8 @@ package enum FreshnessText {
     /// Returns one line with the last received entry and its age for each territory.
     static func heard(_ freshness: [FreshnessAnswer]) -> String {
         let each = freshness.map { one in
-            let age = one.refused ? "later entries REFUSED" : DisplayText.age(one.ageSeconds)
+            let heard = DisplayText.age(one.ageSeconds) + (one.closing ? "; BEING CLOSED, more can arrive" : "")
+            let age = one.refused ? "later entries REFUSED" : heard
             return "\(one.territory) to entry \(one.frontier) (\(age))"
         }
         return each.isEmpty ? "No territory has sent data yet." : "Data received: " + each.joined(separator: ", ") + "."

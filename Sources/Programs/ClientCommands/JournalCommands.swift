@@ -135,6 +135,7 @@ package struct JournalHeads: NodeCommand {
             """)
 
     @Option(help: ArgumentHelp("Also write the newest head to this file.", valueName: "file")) var to: String?
+    @Flag(help: "Replace the file of --to if it exists.") var replace = false
     @Option(help: "Maximum number of rows.") var limit = 24
     @OptionGroup package var target: NodeOptions
 
@@ -147,7 +148,7 @@ package struct JournalHeads: NodeCommand {
             guard let newest = heads.first else {
                 throw Failure("The centre has signed no head yet, so \(to) was not written.", remedy: Self.first)
             }
-            try textToFile(newest.note, to)
+            try textToFile(newest.note, to, replaces: replace)
         }
         if json { return Console.say(.values(heads)) }
         guard !heads.isEmpty else { return Console.say("The centre has signed no head yet. \(Self.first)") }

@@ -56,25 +56,31 @@ struct Names {
     func state(of account: AccountAnswer) -> String {
         guard account.blocks.isEmpty else { return RestrictionText.text(account.blocks) }
         let state = state(
-            account.state, of: account.type, account.until, account.ended, account.remarks, account.grounds)
+            account.state, of: account.type, account.until, account.ended, account.standing, account.remarks,
+            account.grounds)
         return account.isConflict ? state + "; " + language.word("a card disagrees: compare the documents") : state
     }
 
     /// Returns name and code of the state of a person's entry, as `state(of:)` does for an entry alone.
     func state(of account: SubjectAnswer.Account) -> String {
-        state(account.state, of: account.type, account.until, account.ended, account.remarks, account.grounds)
+        state(
+            account.state, of: account.type, account.until, account.ended, account.standing, account.remarks,
+            account.grounds)
     }
 
-    /// Returns name and code of a state with the day on which the entry ended, or its last day, and with what stands
-    /// against it.
+    /// Returns a line for each fact that an officer needs to decide a standing.
+    func gaps(_ standing: StandingAnswer?) -> [String] { (standing?.missing ?? []).map { $0.words(in: language) } }
+
+    /// Returns name and code of a state with the day on which the entry ended, or its last day, its standing and
+    /// its remarks.
     ///
     /// - Parameter remarks: codes of rules.
     private func state(
-        _ code: String, of type: String, _ until: String?, _ ended: String?, _ remarks: [String],
-        _ grounds: [RemarkAnswer]
+        _ code: String, of type: String, _ until: String?, _ ended: String?, _ standing: StandingAnswer?,
+        _ remarks: [String], _ grounds: [RemarkAnswer]
     ) -> String {
         let day = ended.map { ", \($0)" } ?? until.map { " … \($0)" } ?? ""
-        let words = wanted.remarks(remarks, grounds)
+        let words = (standing.map { [$0.words(in: language)] } ?? []) + wanted.remarks(remarks, grounds)
         return ([state(code, of: type) + day] + words).joined(separator: "; ")
     }
 

@@ -6,7 +6,7 @@ import Terminal
 
 package struct OutboxCommands: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "outbox", abstract: "Send notices and letters to external recipients. Centre only.",
+        commandName: "outbox", abstract: "Send notices and letters to external recipients. Needs the centre.",
         discussion: """
             The centre queues a message for each restriction or destruction of personal data, and for each letter that \
             a proceeding sends. Export the messages as files, deliver them, and confirm the delivery. Each message is \

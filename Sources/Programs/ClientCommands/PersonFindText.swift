@@ -98,7 +98,7 @@ private struct PersonFindText {
         let about = ([names.about(account.substance)] + facts.map { "\($0.name): \($0.text)" }).filter { !$0.isEmpty }
         let tie = account.tie.flatMap { $0.statesNumber ? nil : WantedWords.tie($0, in: language) }
         let head = "\(account.number) · \(names.shortAccount(account.type)) · \(names.state(of: account))"
-        let details = [about.joined(separator: "; "), tie ?? ""].filter { !$0.isEmpty }
+        let details = names.gaps(account.standing) + [about.joined(separator: "; "), tie ?? ""].filter { !$0.isEmpty }
         return [line(head, indent: indent)] + details.map { line($0, indent: indent + 4) }
     }
 
@@ -127,7 +127,7 @@ private struct PersonFindText {
     }
 
     private func isEnded(_ account: SubjectAnswer.Account) -> Bool {
-        account.ended != nil || account.state == AccountType.cancelledState
+        account.ended != nil || account.standing?.isOver == true || account.state == AccountType.cancelledState
             || names.accountType(account.type)?.states.contains { $0.code == account.state && $0.isEnd } == true
     }
 

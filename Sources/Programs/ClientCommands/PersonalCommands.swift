@@ -5,7 +5,7 @@ import Terminal
 
 package struct PersonalCommands: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "personal", abstract: "Disclose, restrict and destroy personal data. Centre only.",
+        commandName: "personal", abstract: "Disclose, restrict and destroy personal data. Needs the centre.",
         discussion: """
             When a person, a court or an officer disputes data, first restrict them with `block`. This opens a \
             restriction case: every node hides the data, but nothing is deleted. Then examine the case, and either \

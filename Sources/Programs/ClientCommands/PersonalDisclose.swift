@@ -42,8 +42,10 @@ struct PersonalCertify: Command {
         commandName: "certify",
         abstract: "Write a criminal record certificate, which lists a person's convictions in force, if any.",
         discussion: """
-            Enter the person's details as the identity document shows them. No certificate is issued while a \
-            conviction could belong to a namesake. No node stores the certificate: the audit log has only its SHA-256.
+            Enter the person's details as the identity document shows them. No node stores the certificate: the \
+            audit log has only its SHA-256. If a fact is missing, or a conviction could belong to a namesake, the \
+            command writes no file. It prints an interim answer for the person, and exits with status 1. Standard \
+            error is for the officer alone: it has missing facts, foreign convictions and open searches.
 
               esep personal certify --iin - --surname Ахметов --name Ержан \\
                 --birth 1985-07-07 --basis "request 4-12/120" --purpose "answer to the person" \\
@@ -55,6 +57,11 @@ struct PersonalCertify: Command {
     @Option(help: "The surname, or - if the document has none.") var surname: String
     @Option(help: "The first name, or - if the document has none.") var name: String
     @Option(help: "The birth date, such as 1985-07-07.") var birth: String
+    @Option(help: "The patronymic, or - if the document has none. Default: blank, or that of a listed conviction.")
+    var patronymic: String?
+    @Option(help: "The place of birth. Default: blank, or that of a listed conviction.") var birthplace: String?
+    @Flag(help: "Write the certificate about corruption offences, which includes ended convictions.")
+    var corruption = false
     @Option(help: "The legal basis: the number of the person's request.") var basis: String
     @Option(help: "The purpose, for the audit log.") var purpose: String
     @Option(help: ArgumentHelp("New file for the certificate. Default: standard output.", valueName: "file"))
@@ -64,11 +71,33 @@ struct PersonalCertify: Command {
 
     func execute() async throws {
         try PaperFile.requireNew(to)
-        let request = CertificateRequest(
+        var request = CertificateRequest(
             iin: try SecretWord.read(iin, "--iin"), subject: subject, surname: surname, name: name, birth: birth,
             basis: basis, purpose: purpose, language: words.language.rawValue)
-        let paper: DisclosureAnswer = try await connection.withClient { try await $0.ask(.certifyPerson, request) }
-        try PaperFile.write(paper, to: to, words)
+        (request.patronymic, request.birthplace) = (patronymic, birthplace)
+        (request.kind, request.interim) = (corruption ? .corruption : .convictions, true)
+        let paper: DisclosureAnswer
+        do {
+            paper = try await connection.withClient { [request] in try await $0.ask(.certifyPerson, request) }
+        } catch let problem as ProblemAnswer {
+            try await report(problem.forOfficer)
+            throw problem
+        }
+        try await report(paper.forOfficer)
+        // A program takes the file for a certificate, so an interim answer never goes there.
+        try PaperFile.write(paper, to: paper.interim ? nil : to, words)
+        if let refusal = paper.refusal { throw refusal }
+    }
+
+    private func report(_ remarks: ApplicantRemarks?) async throws {
+        guard let remarks else { return }
+        // A failed second request must not hide a search.
+        let names = try (try? await Names(words, connection)) ?? Names(Catalogue.embedded(), words.language)
+        let text = ApplicantRemarkWords(names.catalogue, words.language, on: today)
+        let entries = remarks.foreignConvictions.map(text.foreign) + remarks.undecided.flatMap(text.undecided)
+        for line in text.searches(remarks) + text.differences(remarks) + entries {
+            Console.complain(OfficialPaper.escaped(line))
+        }
     }
 }
 

@@ -104,7 +104,9 @@ extension PluginResult {
             }
         let text = "\(check.leader) leads, \(check.live) voters connected, quorum \(check.quorum)."
         let failures = check.failures.map { $0.hasSuffix(".") ? $0 : $0 + "." }
-        let summary: [String] = [text, check.arrivals].compactMap(\.self)
+        let isFragile = check.tolerated == 0 && check.live >= check.quorum
+        let risk: String? = isFragile ? "The failure of one voter would stop the centre." : nil
+        let summary: [String] = [text, risk, check.arrivals].compactMap(\.self)
         self.init(
             "CENTRE", state, (check.critical + failures + summary + check.otherWarnings).joined(separator: " "),
             figures: ["live=\(check.live)", "quorum=\(check.quorum)", "tolerated=\(check.tolerated)"])

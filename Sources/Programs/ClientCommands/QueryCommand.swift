@@ -137,7 +137,9 @@ package struct QueryCommand: Command {
             throw Failure("There is no card kind \(kind).", remedy: "See `esep catalogue show`.")
         }
         var table = Table(.text("field"), .text("code list"), .text("name"))
-        for field in QueryField.all(of: card) {
+        for field in QueryField.all(of: card)
+            + QueryField.derived(of: card, in: catalogue.edition(on: today), on: today)
+        {
             let list = if case .code(let name) = field.type { name } else { "" }
             table.add(field.name, list, field.labels[words.language])
         }

@@ -6,10 +6,11 @@ import Terminal
 
 package struct RecordCommands: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "record", abstract: "Show, list, print, correct, cancel, transfer, join and export records.",
+        commandName: "record",
+        abstract: "Show, list, print, correct, cancel, restore, transfer, join and export records.",
         subcommands: [
             RecordShow.self, RecordList.self, RecordHistory.self, RecordPaperCommand.self, RecordCorrect.self,
-            RecordCancel.self, RecordTransferCommand.self, RecordJoin.self,
+            RecordCancel.self, RecordRestore.self, RecordTransferCommand.self, RecordJoin.self,
             RecordSearchCommand.self, RecordUnsent.self, RecordExport.self,
         ])
 
@@ -85,8 +86,9 @@ struct RecordShow: NodeCommand {
             let parts = [hold.label(by: nil, in: names.language)] + values
             return "\(hold.code)  \(parts.joined(separator: ": "))"
         }
-        let commands = ["esep record correct \(record.provisional)", record.number.map { "esep held confirm \($0)" }]
-        return (lines + [HoldMark.release[names.language]] + commands.compactMap { $0.map { "  " + $0 } })
+        let verb = record.holds.hasCancellation ? "restore" : "correct"
+        let commands = ["esep record \(verb) \(record.provisional)", record.number.map { "esep held confirm \($0)" }]
+        return (lines + [record.holds.release[names.language]] + commands.compactMap { $0.map { "  " + $0 } })
             .joined(separator: "\n")
     }
 }
@@ -150,7 +152,7 @@ struct RecordCorrect: NodeCommand {
     @Option(help: "A code of `esep catalogue codes correction_reason`.") var reason: String
     @Option(
         help: ArgumentHelp(
-            "Hide the former personal data and texts, to destroy them. Needs the legal ground. Centre only.",
+            "Hide the former personal data and texts, to destroy them. Needs the legal ground. Needs the centre.",
             valueName: "ground"))
     var eraseOld: String?
     @Option(help: "With --erase-old: the number of the official order. Do not name the person in it.") var act: String?
@@ -199,30 +201,6 @@ struct RecordCorrect: NodeCommand {
             \(number) is corrected, and the former values are hidden. Destroy them: \
             esep personal destroy \(matter.matter)
             """)
-    }
-}
-
-struct RecordCancel: NodeCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "cancel", abstract: "Cancel a record.",
-        discussion: "esep record cancel KZ-75/2026/CR-1/000123-P --reason DUP --data kz-75")
-
-    @Argument(help: "A provisional or confirmed number.") var number: String
-    @Option(help: "A code of `esep catalogue codes correction_reason`.") var reason: String
-    @OptionGroup var basis: BasisOptions
-    @OptionGroup var words: WordsOption
-    @OptionGroup var target: NodeOptions
-
-    func execute() async throws {
-        guard
-            let answer: AcknowledgementAnswer = try await fetch(
-                .cancelRecord, of: ["number": number], CancelRequest(reason: reason),
-                query: words.query + basis.given)
-        else { return }
-        Console.say(
-            value: answer.number,
-            explained: words.language.sentence(
-                "\(number) is cancelled. The cancellation has the number \(answer.number)."))
     }
 }
 

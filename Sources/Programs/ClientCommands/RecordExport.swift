@@ -20,7 +20,8 @@ struct RecordExport: Command {
             its "caveats". Restricted and destroyed values are omitted, but "wanted" always identifies an open wanted \
             notice. The last line has control totals. The output is not encrypted.
 
-            The exit status is 2 if records are unreadable, or if documents arrived during the export.
+            While values are restricted, the export is refused with exit status 2, unless you give \
+            --without-restricted. The status is also 2 if records are unreadable, or if documents arrived meanwhile.
             """)
 
     @Option(help: ArgumentHelp("The file to write or to continue. Default: stdout.", valueName: "file"))
@@ -29,7 +30,8 @@ struct RecordExport: Command {
     var after: String?
     @Option(help: "The legal basis of the export, for the audit log.") var basis: String
     @Option(help: "The purpose of the export, for the audit log.") var purpose: String
-    @Flag(help: "Exit with status 2 if restricted values were omitted.") var complete = false
+    @Flag(help: "Accept that restricted values are omitted.") var withoutRestricted = false
+    @Flag(help: "Refuse to omit restricted values. This is the default.") var complete = false
     /// Hidden, because the export is served only on the socket, and the help must not offer `--address`.
     @OptionGroup(visibility: .hidden) var connection: Connection
 
@@ -38,6 +40,8 @@ struct RecordExport: Command {
     func validate() throws {
         guard out == nil || after == nil else { throw ValidationError("Give --out or --after, not both.") }
     }
+
+    private var acceptsRestricted: Bool { withoutRestricted && !complete }
 
     func execute() async throws {
         let file = try out.map(ExportFile.init)
@@ -64,19 +68,27 @@ struct RecordExport: Command {
         } catch {
             let next = file == nil ? "give the last stored checkpoint in --after" : "repeat the command"
             if cursor != nil { Console.complain("the export is unfinished: \(next) to continue it") }
-            throw error
+            file?.deleteIfUnused()
+            guard let problem = error as? ProblemAnswer, problem.field == "complete" else { throw error }
+            let result = cursor == nil ? " Nothing was written." : ""
+            throw Failure(problem.detail.text + result, remedy: problem.remedy.text, exit: 2)
         }
         try Self.report(totals)
-        guard !complete || totals.blocked == 0 else {
+        // An earlier run with --without-restricted can have written the first pages.
+        guard acceptsRestricted || totals.blocked == 0 else {
             throw Failure(
                 "The export is written, but lacks values of restricted records: \(totals.blocked).",
-                remedy: "Decide the cases that their lines name in restriction_cases, and export to a new file.",
+                remedy: "Decide the cases that their lines name in restriction_cases, and export to a new file. "
+                    + "Or accept the loss with --without-restricted.",
                 exit: 2)
         }
     }
 
     private func page(after cursor: String?, _ client: Client) async throws -> ExportPage {
-        let query: [(String, String?)] = [("after", cursor), ("limit", "1000"), ("basis", basis), ("purpose", purpose)]
+        let query: [(String, String?)] = [
+            ("after", cursor), ("limit", "1000"), ("basis", basis), ("purpose", purpose),
+            ("complete", acceptsRestricted ? nil : "true"),
+        ]
         do {
             return try await client.ask(.exportRecords, query: query)
         } catch let problem as ProblemAnswer where problem.field == "approval" {

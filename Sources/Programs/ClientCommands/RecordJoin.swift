@@ -6,7 +6,7 @@ import Terminal
 struct RecordJoin: Command {
     static let configuration = CommandConfiguration(
         commandName: "join",
-        abstract: "Join two records with the same sender and document id. Centre only; audited, cannot be undone.",
+        abstract: "Join two records with the same sender and document id. Needs the centre; audited, cannot be undone.",
         discussion: """
             Two offices can register cards with the same sender and document id, and different content. The centre \
             keeps them as two records, and both offices get the finding D008. If both cards describe the same event, \

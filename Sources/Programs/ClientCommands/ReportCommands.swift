@@ -4,6 +4,7 @@ import Contract
 import Foundation
 import Law
 import Pages
+import Reports
 import Terminal
 
 package struct ReportCommands: AsyncParsableCommand {
@@ -22,14 +23,17 @@ struct ReportList: NodeCommand {
 
     func execute() async throws {
         guard let forms: [ReportFormAnswer] = try await fetchAll(.listReports) else { return }
-        var table = Table(.text("form"), .text("every"), .text("due"), .text("runs"), .text("name"))
+        var table = Table(.text("form"), .text("every"), .text("due"), .text("runs"), .text("what"), .text("name"))
         for form in forms {
             table.add(
                 form.form, form.frequency, form.dueDay.map { "day \($0)" } ?? "",
                 form.lacks.map { "no: \($0)" } ?? "yes",
-                form.name)
+                form.declaration?.summary ?? "", form.name)
         }
-        Console.say(table.text)
+        let official = forms.compactMap { form in
+            form.declaration.flatMap { $0.act == nil ? nil : DisplayText.printable("\(form.form): \($0.text)") }
+        }
+        Console.say(([table.text] + official).joined(separator: "\n\n"))
     }
 }
 
@@ -47,23 +51,24 @@ struct ReportRun: Command {
             A record counts in the period of its accounting date. Two runs at the same position of the centre's log \
             give identical output.
 
-              esep report run 1-M --period 2026-03 --data centre
+              esep report run 1-M --data centre
               esep report run 1-M --period 2026-9M --data centre
+              esep report run 1-M --period 2026-03 --data centre
               esep report run 1-M --period 2025-12..2026-11 --indicator 1M.01 --data centre
-              esep report run 1-M --period 2026-11 --compare 2025-11 --data centre
+              esep report run 1-M --period 2026-11M --compare 2025-11M --data centre
               esep report run 1-M --period 2026 --section 1 --territory KZ-39 --data centre
-              esep report run 1-M --period 2026-03 --at filed --data centre
+              esep report run 1-M --period 2026-9M --at filed --data centre
               esep report run DTP-1 --period 2026-Q1 --format csv --data centre > dtp.csv
-              esep report run 1-M --period 2026-11 --format excel --data centre > 1-m.xlsx
+              esep report run 1-M --period 2026-11M --format excel --data centre > 1-m.xlsx
             """)
 
     @Argument(help: "The form: 1-M.") var form: String
     @Option(
         help: """
-            2026-03, 2026-Q1, 2026-H1 or 2026; 2026-9M is January to September; 2025-12..2026-11 shows several \
-            periods side by side.
+            Official periods begin in January: 2026-9M, 2026-Q1, 2026-H1 or 2026. 2026-03 and 2026-Q2 count alone. \
+            2025-12..2026-11 shows several periods side by side. Default: the newest official period that has ended.
             """)
-    var period: String
+    var period: String?
     @Option(help: "Also show the statistics of this period, and the change: 2025-11.") var compare: String?
     @Option(help: "Only this indicator, such as 1M.01.") var indicator: String?
     @Option(help: "Only statistics of this territory.") var territory: String?
@@ -71,10 +76,11 @@ struct ReportRun: Command {
     var section: String?
     @Flag(
         help: """
-            Also show the breakdown of each statistic. JSON, CSV and Excel contain it without this flag, or warn that \
-            it is too large.
+            Also show the breakdown of each statistic. JSON, CSV and Excel contain it without this flag.
             """)
     var cuts = false
+    @Flag(help: "With several periods: leave out the breakdowns, which can be too large for one response.")
+    var totalsOnly = false
     @Flag(help: "Fail, and name the territories, if some may still have documents of the period to send.")
     var complete = false
     @Option(
@@ -94,8 +100,11 @@ struct ReportRun: Command {
         if format == .excel, !json, Console.isTerminal(1) {
             throw ValidationError("A workbook cannot be shown on a terminal. Write it to a file: > report.xlsx")
         }
+        if totalsOnly, cuts || !isSeries {
+            throw ValidationError("--totals-only needs several periods, and no --cuts.")
+        }
         if limit != nil, at == nil { throw ValidationError("--limit needs --at.") }
-        if let compare, compare == period || (period + compare).contains("..") {
+        if let compare, period == nil || compare == period || ((period ?? "") + compare).contains("..") {
             throw ValidationError(
                 "--compare needs two different single periods: --period 2026-11 --compare 2025-11.")
         }
@@ -104,7 +113,7 @@ struct ReportRun: Command {
     func execute() async throws {
         let format = json ? .json : format
         let (report, heldBack): (ReportRunAnswer, String) = try await connection.withClient { client in
-            let report = try await count(client, withCuts: isSeries && (cuts || format != .table))
+            let report = try await count(client, withCuts: isSeries && !totalsOnly && (cuts || format != .table))
             return (report, format == .table ? await client.heldBackNote() : "")
         }
         if cuts, isSeries, report.parts.isEmpty {
@@ -121,23 +130,23 @@ struct ReportRun: Command {
         if report.checks.contains(where: { $0.severity == "E" }) { throw ExitCode(1) }
     }
 
-    private var isSeries: Bool { compare != nil || period.contains("..") || period.contains(",") }
+    private var isSeries: Bool { compare != nil || period?.contains("..") == true || period?.contains(",") == true }
 
     private func count(_ client: Client, withCuts: Bool) async throws -> ReportRunAnswer {
         do {
             return try await client.ask(
                 .runReport, of: ["form": form],
                 query: [
-                    ("period", compare.map { "\(period),\($0)" } ?? period), ("indicator", indicator),
+                    ("period", compare.map { "\(period ?? ""),\($0)" } ?? period), ("indicator", indicator),
                     ("territory", territory), ("section", section), ("cuts", withCuts ? "true" : nil),
                     ("complete", complete ? "true" : nil),
                     ("language", language), ("at", at), ("limit", limit.map(String.init)),
                 ])
         } catch let problem as ProblemAnswer where withCuts && !cuts && problem.code == "refused" {
-            // Scripts that read only the totals of a long span must not fail on the size of its breakdowns.
-            let totals = try await count(client, withCuts: false)
-            Console.complain("INCOMPLETE: the output has totals only. " + ProblemText.text(problem))
-            return totals
+            // A refusal that has another cause than the breakdowns is thrown again here.
+            _ = try await count(client, withCuts: false)
+            throw Failure(
+                ProblemText.text(problem), remedy: "No figures were written. For the totals alone, add --totals-only.")
         }
     }
 
@@ -156,9 +165,19 @@ struct ReportRun: Command {
     static func table(_ report: ReportRunAnswer, cuts: Bool) -> String {
         let figures = ReportSectionGrid(report)?.text ?? ReportFigures(report).table.text
         let parts = cuts ? ReportFigures(partsOf: report).table.text + "\n\n" : ""
+        let periods = ReportSeries(report.period)?.periods ?? []
+        let declared = report.declaration.map { own -> String in
+            if own.act != nil, report.periodNote != nil, periods.count > 1 {
+                return subject(periods.filter(\.isCumulative), otherwise: "Periods from January") + own.text
+            }
+            guard let act = own.act, own.tables.contains(report.section?.code ?? "") else { return own.text }
+            return "\(own.summary), \(act)."
+        }
         return """
             \(report.form) \(DisplayText.printable(report.name))
+            \(declared.map { DisplayText.printable($0) + "\n" } ?? "")\
             period \(report.period) by accounting date, edition of \(report.edition)
+            \(periodText(report, periods))\(lengthsText(periods))\
             read at position \(report.position), \(LocalTime.text(report.moment)) (UTC+5)
             \(report.gaps.map { $0 + "\n" }.joined())
             \(figures)
@@ -167,6 +186,29 @@ struct ReportRun: Command {
             \(questionsText(report))\(placedText(report.placed))\(sectionsText(report))\
             \(frontiersText(report.freshness))
             """
+    }
+
+    /// Returns the start of a statement that holds for only some periods of a report.
+    private static func subject(_ periods: [ReportPeriod], otherwise words: String) -> String {
+        ((1...2).contains(periods.count) ? periods.map(\.text).joined(separator: " and ") : words) + ": "
+    }
+
+    private static func lengthsText(_ periods: [ReportPeriod]) -> String {
+        let months = periods.map { $0.lastDay.civil.month - $0.firstDay.civil.month + 1 }
+        guard months.count == 2, months[0] != months[1] else { return "" }
+        return """
+            The periods differ in length, so the change shows no trend. Months: \(months[0]) in \(periods[0].text), \
+            \(months[1]) in \(periods[1].text).
+
+            """
+    }
+
+    private static func periodText(_ report: ReportRunAnswer, _ periods: [ReportPeriod]) -> String {
+        guard let note = report.periodNote else { return "" }
+        let single = periods.filter { !$0.isCumulative }
+        let about = periods.count > 1 ? subject(single, otherwise: "Each period that begins after January") : ""
+        let official = report.officialPeriod.map { " For the official figures, use --period \($0)." } ?? ""
+        return DisplayText.printable(about + note + official) + "\n"
     }
 
     private static func sectionsText(_ report: ReportRunAnswer) -> String {
@@ -194,9 +236,13 @@ struct ReportRun: Command {
             .text("rule"), .text("indicator"), .text("territory"), .text("cut"), .number("expected"),
             .number("found"), .text("what"))
         for check in checks {
+            // A filing keeps only a digest of a breakdown or section, so there are no numbers to compare.
+            let isDigest = check.isChange && check.expected == check.found
+            let differs = "the \(check.cut.isEmpty ? "section" : "breakdown") differs from the published one"
             table.add(
                 check.code + " " + check.severity, check.indicator, check.territory, check.cut,
-                String(check.expected), String(check.found), check.message)
+                isDigest ? "" : String(check.expected), isDigest ? "" : String(check.found),
+                isDigest ? differs : check.message)
         }
         return table.text + "\n\n"
     }

@@ -5,7 +5,7 @@ import Terminal
 
 struct ReportPlace: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "place", abstract: "Publish (file) a report for a finished period. Centre only.",
+        commandName: "place", abstract: "Publish (file) a report for a finished period. Needs the centre.",
         discussion: """
             Computes the report and stores its results as official, under an official order. The command fails if \
             statistics break a rule of error severity, or if the node of a territory may still have documents of the \
@@ -13,16 +13,16 @@ struct ReportPlace: NodeCommand {
             statistics needs no note: the form lists it as missing. To file a report again with different results, \
             explain the revision in --note.
 
-              esep report place 1-M --period 2026-03 --act 41 --basis "Order 25" \\
+              esep report place 1-M --period 2026-2M --act 41 --basis "Order 25" \\
                 --data centre
-              esep report place 1-M --period 2026-03 --note "late cards" --act 52 \\
+              esep report place 1-M --period 2026-2M --note "late cards" --act 52 \\
                 --basis "Order 25" --data centre
-              esep report place 1-M --period 2026-04 --note "without KZ-39" --act 53 \\
+              esep report place 1-M --period 2026-4M --note "without KZ-39" --act 53 \\
                 --basis "Order 25" --data centre
             """)
 
     @Argument(help: "The form: 1-M.") var form: String
-    @Option(help: "2026-03, 2026-Q1, 2026-H1 or 2026.") var period: String
+    @Option(help: "An official period, from January: 2026-01, 2026-2M, 2026-Q1, 2026-H1 or 2026.") var period: String
     @Option(
         help: """
             Why the statistics differ from those filed before, or which territories are missing. The note is public.

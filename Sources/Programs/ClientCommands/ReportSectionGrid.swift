@@ -1,4 +1,5 @@
 package import Contract
+import Law
 import Terminal
 
 /// Section of a report as a table for the terminal.
@@ -20,7 +21,8 @@ package struct ReportSectionGrid {
     private var legend: Table {
         var table = Table(.number("column"), .text("what"))
         for column in section.columns {
-            table.add(String(column.number), column.label + (column.lacks.map { " [unknown: \($0)]" } ?? ""))
+            let notes = [column.lacks.map { "unknown: \($0)" }, column.unstatedNote(in: .en)].compactMap(\.self)
+            table.add(String(column.number), column.label + notes.map { " [\($0)]" }.joined())
         }
         return table
     }
@@ -28,7 +30,7 @@ package struct ReportSectionGrid {
     /// The names of the rows come last, because some fill a whole line.
     package var text: String {
         var table = Table([.text("row")] + section.columns.map { .number(String($0.number)) } + [.text("what")])
-        for row in section.rows {
+        for row in section.printedRows(in: .en) {
             let indent = String(repeating: "  ", count: Int(min(max(row.depth, 0), 8)))
             table.add([indent + row.code] + cells(of: row).map { $0.map(String.init) ?? Self.unknown } + [row.label])
         }

@@ -38,7 +38,7 @@ struct ResourceList: NodeCommand {
 
 struct ResourceConnect: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "connect", abstract: "Set the HTTPS address and the CA of a listed resource. Centre only.",
+        commandName: "connect", abstract: "Set the HTTPS address and the CA of a listed resource. Needs the centre.",
         discussion: """
             A second supervisor must approve. Repeat the command to change the address or the CA.
 
@@ -63,7 +63,7 @@ struct ResourceConnect: NodeCommand {
 
 struct ResourceDisconnect: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "disconnect", abstract: "Stop calling a resource. Centre only.",
+        commandName: "disconnect", abstract: "Stop calling a resource. Needs the centre.",
         discussion: "esep resource disconnect VEHICLES --act 13-q --basis incident --data centre")
 
     @Argument(help: "The code of the resource.") var code: String

@@ -35,6 +35,38 @@ package struct SiteFolder {
         try files.count { try write($0.bytes, to: $0.path) }
     }
 
+    /// True if the site has a file of this name with any ending, in any language.
+    package func has(_ name: String) throws -> Bool {
+        try Language.allCases.contains { try names(in: $0.rawValue).contains { $0.hasPrefix(name + ".") } }
+    }
+
+    /// Replaces all files of this name, and deletes their other forms, such as compressed copies. It goes on after a
+    /// failure, and deletes a file that it cannot write, because the old content must not stay public.
+    ///
+    /// - Returns: the number of written and deleted files.
+    /// - Throws: the first failure.
+    package func replace(_ name: String, by files: [File]) throws -> Int {
+        var (changed, kept): (Int, Set<String>) = (0, [])
+        var failure: (any Error)?
+        for file in files {
+            do {
+                if try write(file.bytes, to: file.path) { changed += 1 }
+                kept.insert(file.path)
+            } catch {
+                failure = failure ?? error
+            }
+        }
+        for folder in Language.allCases.map(\.rawValue) {
+            var found: [String] = []
+            do { found = try names(in: folder) } catch { failure = failure ?? error }
+            for one in found where one.hasPrefix(name + ".") && !kept.contains(folder + "/" + one) {
+                do { changed += try delete(in: [folder]) { $1 == one } } catch { failure = failure ?? error }
+            }
+        }
+        if let failure { throw failure }
+        return changed
+    }
+
     /// Deletes the pages and data files of a period that may not be published any more, in all languages.
     ///
     /// - Parameter kept: paths of the files that have replaced them.
@@ -60,7 +92,7 @@ package struct SiteFolder {
                     try FileManager.default.removeItem(at: url)
                 } catch {
                     throw Failure(
-                        "\(url.path) has outdated figures and cannot be deleted: \(error.localizedDescription)",
+                        "\(url.path) is outdated and cannot be deleted: \(error.localizedDescription)",
                         remedy: "Delete it, or change the rights of the directory and repeat the command.")
                 }
                 deleted += 1

@@ -1,4 +1,5 @@
 import Contract
+import CoreFoundation
 import Foundation
 package import Law
 import Terminal
@@ -25,8 +26,17 @@ package func textFile(_ path: String) throws -> String {
     }
 }
 
-/// Writes a small text file, and replaces a file of this name as a whole.
-package func textToFile(_ text: String, _ path: String) throws {
+/// Writes a small text file as a whole.
+///
+/// - Parameter replaces: false to refuse a file with other content, which can be the only evidence of an earlier state.
+package func textToFile(_ text: String, _ path: String, replaces: Bool) throws {
+    var status = stat()
+    if !replaces, stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG, status.st_size > 0 {
+        guard FileManager.default.contents(atPath: path) != Data(text.utf8) else { return }
+        throw Failure(
+            "\(path) exists and has other content. Nothing was written.",
+            remedy: "Name a new file, or accept the loss of this one with --replace.")
+    }
     do {
         try Data(text.utf8).write(to: URL(fileURLWithPath: path), options: .atomic)
     } catch {

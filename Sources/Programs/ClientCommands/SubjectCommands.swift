@@ -8,7 +8,7 @@ import Terminal
 struct PersonConflicts: NodeCommand {
     static let configuration = CommandConfiguration(
         commandName: "conflicts",
-        abstract: "List possible duplicate persons that need a decision. Centre only.",
+        abstract: "List possible duplicate persons that need a decision. Needs the centre.",
         discussion: """
             A subject is the set of cards that state the same identity. Each pair of subjects is listed with a code. \
             V109: same IIN or BIN, but different names and birth dates. V110: same name and birth date, or same \
@@ -49,7 +49,7 @@ struct PersonConflicts: NodeCommand {
 struct PersonLink: Command {
     static let configuration = CommandConfiguration(
         commandName: "link",
-        abstract: "Decide that two subjects are one person. Centre only; audited, can be undone.",
+        abstract: "Decide that two subjects are one person. Needs the centre; audited, can be undone.",
         discussion: """
             Their register entries are then shown together, and a document that closes an entry of one subject also \
             closes entries of the other. `esep person find` and `esep person conflicts` show the numbers of subjects.
@@ -89,7 +89,7 @@ struct PersonUnlink: Command {
 struct PersonPart: Command {
     static let configuration = CommandConfiguration(
         commandName: "part",
-        abstract: "Reassign cards that name the wrong person. Centre only; audited, can be undone.",
+        abstract: "Reassign cards that name the wrong person. Needs the centre; audited, can be undone.",
         discussion: """
             If an offender used another person's identity documents, the cards name the owner of those documents. This \
             command detaches the cards from the owner (--of) and assigns them to the actual person (--to), or to an \
@@ -153,7 +153,7 @@ private func decide(
 struct PersonCandidates: NodeCommand {
     static let configuration = CommandConfiguration(
         commandName: "candidates",
-        abstract: "List possible matches among missing, unidentified and unnamed persons. Centre only.",
+        abstract: "List possible matches among missing, unidentified and unnamed persons. Needs the centre.",
         discussion: """
             Each new card is compared with the open cards of the other kinds by sex, age, height, date, place and \
             distinguishing marks. The most similar pairs come first. Esep never links them automatically. Mark a pair \
@@ -189,7 +189,7 @@ struct PersonCandidates: NodeCommand {
 struct PersonReview: Command {
     static let configuration = CommandConfiguration(
         commandName: "review",
-        abstract: "Mark a pair of similar records as checked or rejected. Centre only; audited.",
+        abstract: "Mark a pair of similar records as checked or rejected. Needs the centre; audited.",
         discussion:
             """
             esep person review 2026/00000123 2026/00000456 --rejected \\

@@ -72,6 +72,8 @@ struct PlainCard {
     }
 
     var caseNumber: String { text("case_no") ?? "" }
+    /// Numbers of the own case, and of the case to which it was joined.
+    var cases: [String] { [text("case_no"), text("joined_case_no")].compactMap(\.self) }
     var person: String? { text("person.iin") }
     var entity: String? { text("entity.bin") }
 }
@@ -82,12 +84,15 @@ struct Recount {
     let territory: String?
     let first: Int
     let last: Int
+    /// Offences of all territories.
+    let offences: [PlainOffence]
 
     init(_ cards: [PlainCard], territory: String?, first: Int, last: Int) {
         all = Dictionary(grouping: cards, by: \.kind)
         self.territory = territory
         self.first = first
         self.last = last
+        offences = PlainOffence.all(all, first: first, last: last)
     }
 
     /// Returns all cards of a kind from all territories, for comparisons between cards.

@@ -23,8 +23,8 @@ struct GeneratedMonths: Sendable {
     private(set) var recounted: [String: [String: Int?]] = [:]
     /// Section 1 of form 1-M, as the store counts it.
     private(set) var section: SectionTable?
-    /// Some of its columns, counted from the senders' lines: by territory, column and row.
-    private(set) var recountedSection: [String: [Int: [String: Int64]]] = [:]
+    /// Some of its columns, counted from the senders' lines: the articles of each offence, by territory and column.
+    private(set) var recountedSection: [String: [Int: [[String]]]] = [:]
     /// Reasons for refused lines, each with an example.
     private(set) var refused: [String: String] = [:]
 
@@ -69,13 +69,10 @@ struct GeneratedMonths: Sendable {
                 recounted[code, default: [:]].updateValue(figure(count), forKey: territory ?? "KZ")
             }
             let columns = [
-                2: count.now("CR-1"), 7: count.offences(inCasesWith: "COURT"),
-                13: count.offences(inCasesWith: "TERM-R"), 15: count.offences(inCasesWith: "SUSP-UNK"),
+                1: count.inProceedings, 2: count.registered, 7: count.offences(reaching: "COURT"),
+                13: count.offences(reaching: "TERM-R"), 15: count.offences(reaching: "SUSP", by: "SUSP-UNK"),
             ]
-            recountedSection[territory ?? "KZ"] = columns.mapValues { cards in
-                let rows: [String] = cards.flatMap { $0.list("articles") + ["ALL"] }
-                return Dictionary(rows.map { ($0, Int64(1)) }, uniquingKeysWith: +)
-            }
+            recountedSection[territory ?? "KZ"] = columns.mapValues { $0.map { $0.list("articles") } }
         }
     }
 
@@ -144,6 +141,9 @@ struct RecountTests {
     /// duties.
     private static let byHand: Set<String> = ["DTP.03", "IP.03.DAYS", "DI.01", "DI.01.ALL", "DI.02"]
 
+    /// Indicator of a decision that these months lack. `SectionTests` counts it.
+    private static let ungenerated = "1E.02.SUSP"
+
     private static let places = ["KZ"] + GeneratedMonths.territories
 
     @Test func everyIndicatorEqualsAPlainRecountAndIsAboveZero() throws {
@@ -154,22 +154,29 @@ struct RecountTests {
             let recounted = try #require(run.recounted[head.code], "`Recount` lacks \(head.code)")
             #expect(counted == recounted, "\(head.code): \(head.labels.en)")
             let nation = recounted["KZ"] ?? nil
-            #expect(nation ?? 0 > 0, "\(head.code) is zero: \(head.labels.en)")
+            #expect(nation ?? 0 > 0 || head.code == Self.ungenerated, "\(head.code) is zero: \(head.labels.en)")
             compared += counted.count
         }
-        #expect(compared == 3 * (365 - Self.byHand.count))
+        #expect(compared == 3 * (371 - Self.byHand.count))
     }
 
     @Test(arguments: places) func everyArticleOfSection1EqualsAPlainRecount(place: String) throws {
         let run = try GeneratedMonths.run.get()
         let table = try #require(run.section)
         let values = table.values(in: place == "KZ" ? nil : place)
-        for (column, recounted) in try #require(run.recountedSection[place]) {
-            var counted: [String: Int64] = [:]
-            for (row, figures) in zip(table.rows, values) where row.code == "ALL" || row.code.hasPrefix("CC-") {
-                if let figure = figures[column - 1], figure != 0 { counted[row.code] = figure }
+        for (column, offences) in try #require(run.recountedSection[place]) {
+            var counted: [String: Int] = [:]
+            for (row, figures) in zip(table.rows, values) where row.code.hasPrefix("CC-") {
+                counted[row.code.replacing("-ATTEMPT", with: ""), default: 0] += Int(figures[column - 1] ?? 0)
             }
-            #expect(counted == recounted && !counted.isEmpty, "column \(column)")
+            #expect(values[0][column - 1] == Int64(offences.count) && !offences.isEmpty, "column \(column)")
+            #expect(counted.values.reduce(0, +) == offences.count, "column \(column)")
+            // An offence with several articles counts under one of them.
+            let wrong = counted.filter { code, figure in
+                figure < offences.count(where: { $0 == [code] })
+                    || figure > offences.count(where: { $0.contains(code) })
+            }
+            #expect(wrong.isEmpty, "column \(column)")
         }
     }
 
@@ -184,8 +191,9 @@ struct RecountTests {
     /// Figures of different forms with the same meaning. Several codes stand for their sum.
     @Test(arguments: [
         (["1M.01"], ["CIS1.01"]), (["1M.02"], ["CIS1.01.CRIME"]), (["1M.03"], ["CIS1.04.COURT"]),
-        (["1N.01"], ["CIS1.01.DRUG"]), (["1E.04"], ["CIS1.05"]), (["1E.04.MINOR"], ["CIS1.05.MINOR"]),
+        (["1M.05"], ["CIS1.04.TERM-N"]), (["1E.04"], ["CIS1.05"]), (["1E.04.MINOR"], ["CIS1.05.MINOR"]),
         (["1E.07"], ["CIS1.04.UNK"]), (["F10.02.CONV"], ["F11.01"]), (["F12.01"], ["F11.02.14"]),
+        (["1M.01.GROSS"], ["1M.01", "1M.01.REMOVED"]),
         (["F11.03"], ["CIS3.05"]), (["F2.03"], ["F2.02.SAT", "F2.02.PART", "F2.02.DENY"]),
         (["F2.01"], ["F2.05.D60", "F2.05.D180", "F2.05.MORE"]),
         (["F2.01"], ["F2.02.SAT", "F2.02.PART", "F2.02.DENY", "F2.02.TERM", "F2.02.LEFT"]),

@@ -75,7 +75,8 @@ extension Recounts {
         add("1N.21") { $0.cases($0.now("CR-3").filter { $0.has("evidence_drugs") }) }
         add("1E.21") { count in
             count.mean(
-                count.now("CR-3").filter { $0.is("decision", "COURT", "TERM-R", "TERM-N") }, "registered_on",
+                count.now("CR-3").filter { $0.is("decision", "COURT", "TERM-R", "TERM-N") && $0.isOfWholeCase },
+                "registered_on",
                 "decision_date")
         }
         add("F2.21") { count in
@@ -83,12 +84,14 @@ extension Recounts {
                 count.own("CV-2").filter { $0.is("instance", "FIRST") && count.isNow($0.day("decided")) }, "accepted",
                 "decided")
         }
-        add("1E.22") { $0.tenge($0.now("CR-3").filter { $0.is("decision", "COURT") }, "compensated") }
+        add("1E.22") {
+            $0.tenge($0.now("CR-3").filter { $0.is("decision", "COURT") && $0.isOfWholeCase }, "compensated")
+        }
         add("CIS3.21") { count in
             let offences = Set(
                 count["CR-2"].filter { $0.isForeign && !$0.is("status", "VICT") && $0.day <= count.last }
                     .compactMap { $0.text("offence") })
-            return count.now("CR-1").count { offences.contains($0.name) }
+            return count.registered.count { offences.contains($0.name) }
         }
         add("F10.21") { $0.persons($0.convicted().filter { $0.has("severity") }) }
         add("F12.21") { count in

@@ -131,7 +131,7 @@ extension Recounts {
                 var gravest: [String: Int] = [:]
                 for offence in count["CR-1"] {
                     let own = severities.firstIndex(of: offence.text("severity") ?? "") ?? 0
-                    gravest[offence.caseNumber] = max(gravest[offence.caseNumber] ?? 0, own)
+                    for number in offence.cases { gravest[number] = max(gravest[number] ?? 0, own) }
                 }
                 return count.persons(count.convicted().filter { gravest[$0.caseNumber] == rank })
             }
@@ -188,7 +188,7 @@ extension Recounts {
         add("F12.02.14") { $0.persons($0.convicted(aged: 0...15)) }
         add("F12.02.16") { $0.persons($0.convicted(aged: 16...17)) }
         add("F12.03") { count in
-            let grave = count.numbers("CR-1") { $0.is("severity", "GRAVE", "ESPGRAVE") }
+            let grave = Set(count["CR-1"].filter { $0.is("severity", "GRAVE", "ESPGRAVE") }.flatMap(\.cases))
             return count.persons(minors(count).filter { grave.contains($0.caseNumber) })
         }
         for mark in ["GROUP", "ALCO"] {

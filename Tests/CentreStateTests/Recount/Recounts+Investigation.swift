@@ -12,28 +12,33 @@ extension Recounts {
     }
 
     private mutating func addOffences() {
-        add("1M.01") { $0.now("CR-1").count }
-        add("1M.02") { $0.now("CR-1").count { !$0.is("severity", "MISD") } }
-        add("1M.03") { $0.offences(inCasesWith: "COURT").count }
-        add("CIS1.01") { $0.now("CR-1").count }
-        add("CIS1.01.CRIME") { $0.now("CR-1").count { !$0.is("severity", "MISD") } }
-        add("CIS1.01.GRAVE") { $0.now("CR-1").count { $0.is("severity", "GRAVE", "ESPGRAVE") } }
+        add("1M.01") { $0.registered.count }
+        add("1M.02") { $0.registered.count { !$0.is("severity", "MISD") } }
+        add("1M.03") { $0.offences(reaching: "COURT").count }
+        add("CIS1.01") { $0.registered.count }
+        add("CIS1.01.CRIME") { $0.registered.count { !$0.is("severity", "MISD") } }
+        add("CIS1.01.GRAVE") { $0.registered.count { $0.is("severity", "GRAVE", "ESPGRAVE") } }
         for mark in ["MINOR", "GROUP", "ALCO"] {
-            add("CIS1.01.\(mark)") { $0.now("CR-1").count { $0.list("marks").contains(mark) } }
+            add("CIS1.01.\(mark)") { $0.registered.count { $0.list("marks").contains(mark) } }
         }
-        add("CIS1.01.FIREARM") { $0.now("CR-1").count { $0.is("means", "FIREARM") } }
-        add("CIS1.01.DRUG") { $0.now("CR-1").count(where: \.isOfNarcotics) }
-        add("CIS1.02") { $0.now("CR-1").reduce(0) { $0 + ($1.number("victims_count") ?? 0) } }
-        add("CIS1.03") { $0.tenge($0.now("CR-1"), "damage") }
-        add("CIS1.04.COURT") { $0.offences(inCasesWith: "COURT").count }
-        add("CIS1.04.TERM-N") { $0.offences(inCasesWith: "TERM-N").count }
-        add("CIS1.04.UNK") { $0.offences(inCasesWith: "SUSP-UNK").count }
-        add("1E.06") { $0.tenge($0.offences(inCasesWith: "COURT"), "damage") }
-        add("1E.07") { $0.offences(inCasesWith: "SUSP-UNK").count }
+        add("CIS1.01.FIREARM") { $0.registered.count { $0.is("means", "FIREARM") } }
+        add("CIS1.01.DRUG") { $0.registered.count(where: \.isOfNarcotics) }
+        add("CIS1.02") { $0.registered.reduce(0) { $0 + ($1.number("victims_count") ?? 0) } }
+        add("CIS1.03") { $0.tenge($0.registered, "damage") }
+        add("CIS1.04.COURT") { $0.offences(reaching: "COURT").count }
+        add("CIS1.04.TERM-N") { $0.offences(reaching: "TERM-N").count }
+        add("CIS1.04.UNK") { $0.offences(reaching: "SUSP", by: "SUSP-UNK").count }
+        add("1E.06") { $0.tenge($0.offences(reaching: "COURT"), "damage") }
+        add("1E.07") { $0.offences(reaching: "SUSP", by: "SUSP-UNK").count }
         add("1E.08") { count in
-            let tried = count.numbers("CR-3") { $0.is("decision", "COURT") && $0.day <= count.last }
-            return count.share(count.now("CR-1")) { tried.contains($0.caseNumber) }
+            let sent = Set(count.offences.filter { $0.decision?.is("decision", "COURT") == true }.map(\.card.name))
+            return count.share(count.registered) { sent.contains($0.name) }
         }
+        add("1M.01.GROSS") { $0.entered.count }
+        add("1M.01.REMOVED") { $0.entered.count(where: \.isRemoved) }
+        add("1M.04") { $0.inProceedings.count }
+        add("1M.05") { $0.offences(reaching: "TERM-N").count }
+        add("1M.06") { $0.offences(reaching: "SUSP").count }
     }
 
     /// Adds the movement of cases under investigation. The state on a day follows from the last card that ended or
@@ -46,14 +51,17 @@ extension Recounts {
     }
 
     private mutating func addDecisions() {
-        for decision in ["COURT", "TERM-R", "TERM-N", "SUSP-UNK", "SUSP-WANT", "RESUME", "TRANS"] {
-            add("1E.02.\(decision)") { $0.cases($0.now("CR-3").filter { $0.is("decision", decision) }) }
+        for decision in ["COURT", "TERM-R", "TERM-N", "SUSP-UNK", "SUSP-WANT", "SUSP", "RESUME", "TRANS"] {
+            add("1E.02.\(decision)") {
+                $0.cases($0.now("CR-3").filter { $0.is("decision", decision) && $0.isOfWholeCase })
+            }
         }
         for (code, days) in [("D30", 0...30), ("D60", 31...60), ("D180", 61...180), ("MORE", 181...100_000)] {
             add("1E.03.\(code)") { count in
                 count.cases(
                     count.now("CR-3").filter { card in
-                        guard card.is("decision", "COURT", "TERM-R", "TERM-N"), let decided = card.day("decision_date"),
+                        guard card.is("decision", "COURT", "TERM-R", "TERM-N"), card.isOfWholeCase,
+                            let decided = card.day("decision_date"),
                             let registered = card.day("registered_on")
                         else { return false }
                         return days.contains(decided - registered)
@@ -80,12 +88,12 @@ extension Recounts {
     }
 
     private mutating func addNarcotics() {
-        add("1N.01") { $0.now("CR-1").count(where: \.isOfNarcotics) }
-        add("1N.01.GRAVE") { $0.now("CR-1").count { $0.isOfNarcotics && $0.is("severity", "GRAVE", "ESPGRAVE") } }
-        add("1N.01.GROUP") { $0.now("CR-1").count { $0.isOfNarcotics && $0.list("marks").contains("GROUP") } }
-        add("1N.01.NET") { $0.now("CR-1").count { $0.isOfNarcotics && $0.is("means", "INTERNET") } }
-        add("1N.02.COURT") { $0.offences(inCasesWith: "COURT").count(where: \.isOfNarcotics) }
-        add("1N.02.UNK") { $0.offences(inCasesWith: "SUSP-UNK").count(where: \.isOfNarcotics) }
+        add("1N.01") { $0.begun.count(where: \.isOfNarcotics) }
+        add("1N.01.GRAVE") { $0.begun.count { $0.isOfNarcotics && $0.is("severity", "GRAVE", "ESPGRAVE") } }
+        add("1N.01.GROUP") { $0.begun.count { $0.isOfNarcotics && $0.list("marks").contains("GROUP") } }
+        add("1N.01.NET") { $0.begun.count { $0.isOfNarcotics && $0.is("means", "INTERNET") } }
+        add("1N.02.COURT") { $0.offences(reaching: "COURT").count(where: \.isOfNarcotics) }
+        add("1N.02.UNK") { $0.offences(reaching: "SUSP", by: "SUSP-UNK").count(where: \.isOfNarcotics) }
         add("1N.03") { $0.persons($0.accused(inCasesWith: "COURT").filter(\.isOfNarcotics)) }
         add("1N.03.MINOR") {
             $0.persons($0.accused(inCasesWith: "COURT").filter { $0.isOfNarcotics && $0.isMinor })
@@ -110,7 +118,7 @@ extension Recounts {
     private mutating func addForeigners() {
         func offences(_ count: Recount, with isMeant: (PlainCard) -> Bool) -> Int {
             let cases = count.numbers("CR-2") { isMeant($0) && $0.day <= count.last }
-            return count.now("CR-1").count { cases.contains($0.caseNumber) }
+            return count.registered.count { cases.contains($0.caseNumber) }
         }
         add("CIS3.01") { offences($0) { $0.isForeign && !$0.is("status", "VICT") } }
         add("CIS3.01.CIS") { offences($0) { $0.isOfOtherCIS && !$0.is("status", "VICT") } }
@@ -126,8 +134,8 @@ extension Recounts {
                 })
         }
         add("CIS3.03") { offences($0) { $0.isForeign && $0.is("status", "VICT") } }
-        add("CIS3.04") { $0.persons($0.now("CR-2").filter { $0.isForeign && $0.is("status", "VICT") }) }
-        add("CIS3.04.CIS") { $0.persons($0.now("CR-2").filter { $0.isOfOtherCIS && $0.is("status", "VICT") }) }
+        add("CIS3.04") { $0.persons($0.victims.filter(\.isForeign)) }
+        add("CIS3.04.CIS") { $0.persons($0.victims.filter(\.isOfOtherCIS)) }
         add("CIS3.05") { $0.persons($0.convicted().filter(\.isForeign)) }
         add("CIS3.05.CIS") { $0.persons($0.convicted().filter(\.isOfOtherCIS)) }
         add("CIS3.06") { $0.persons($0.now("FC-1").filter { PlainCard.otherCIS.contains($0.text("state") ?? "") }) }
@@ -135,7 +143,7 @@ extension Recounts {
 
     private mutating func addCorruption() {
         func isCorrupt(_ card: PlainCard) -> Bool { card.list("marks").contains("CORR") }
-        add("3K.01") { $0.now("CR-1").count { isCorrupt($0) && !$0.is("severity", "MISD") } }
+        add("3K.01") { $0.registered.count { isCorrupt($0) && !$0.is("severity", "MISD") } }
         // No generated card is corrected, so a person is accused on the day of the card.
         func accused(_ count: Recount) -> [PlainCard] {
             let known = Set(
@@ -151,7 +159,7 @@ extension Recounts {
         for (code, decisions) in [("COURT", ["COURT"]), ("TERM", ["TERM-R", "TERM-N"])] {
             add("3K.03.\(code)") { count in
                 let decided = count.numbers("CR-3") {
-                    decisions.contains($0.text("decision") ?? "") && count.isNow($0.day)
+                    decisions.contains($0.text("decision") ?? "") && count.isNow($0.day) && $0.isOfWholeCase
                 }
                 return count.cases(count.own("CR-1").filter { isCorrupt($0) && decided.contains($0.caseNumber) })
             }
@@ -163,11 +171,18 @@ extension Recounts {
 }
 
 extension Recount {
+    /// Cards of victims in the period, unless all offences of their case are removed.
+    fileprivate var victims: [PlainCard] {
+        let removed = Set(offences.filter(\.isRemoved).map(\.card.caseNumber))
+            .subtracting(offences.filter { !$0.isRemoved }.map(\.card.caseNumber))
+        return now("CR-2").filter { $0.is("status", "VICT") && !removed.contains($0.caseNumber) }
+    }
+
     /// Returns the cases whose investigation has ended by a day.
     fileprivate func endedCases(on day: Int) -> Set<String> {
         var ended: [String: Int] = [:]
         var reopened: [String: Int] = [:]
-        for card in self["CR-3"] where card.day <= day {
+        for card in self["CR-3"] where card.day <= day && card.isOfWholeCase {
             let decided = card.day("decision_date") ?? card.day
             if card.is("decision", "COURT", "TERM-R", "TERM-N", "JOIN") {
                 ended[card.caseNumber] = max(ended[card.caseNumber] ?? 0, decided)
@@ -181,15 +196,10 @@ extension Recount {
         return Set(ended.filter { $0.value >= reopened[$0.key] ?? 0 }.keys)
     }
 
-    /// Returns offences of cases with such a decision in the period, whenever the offence was registered.
-    func offences(inCasesWith decision: String) -> [PlainCard] {
-        let cases = numbers("CR-3") { $0.is("decision", decision) && isNow($0.day) }
-        return own("CR-1").filter { cases.contains($0.caseNumber) }
-    }
-
     /// Returns cards of persons, except victims, in such cases.
     fileprivate func accused(inCasesWith decision: String) -> [PlainCard] {
-        let cases = numbers("CR-3") { $0.is("decision", decision) && isNow($0.day) }
+        let decided = numbers("CR-3") { $0.is("decision", decision) && isNow($0.day) && $0.isOfWholeCase }
+        let cases = decided.union(numbers("CR-1") { $0.text("joined_case_no").map(decided.contains) ?? false })
         return own("CR-2").filter { cases.contains($0.caseNumber) && !$0.is("status", "VICT") }
     }
 }
@@ -202,6 +212,7 @@ extension PlainCard {
         let articles = ["296", "297", "297-1", "298", "299", "299-1", "300", "301", "302", "303"].map { "CC-" + $0 }
         return list("marks").contains("DRUG") || list("articles").contains(where: articles.contains)
     }
+    var isOfWholeCase: Bool { !isTrue("persons_only") }
     fileprivate var isMinor: Bool { age(on: "event_date").map { $0 < 18 } ?? false }
     var isForeign: Bool { text("person.citizenship").map { $0 != "KZ" && $0 != "UNKNOWN" && $0 != "unknown" } ?? false }
     fileprivate var isOfOtherCIS: Bool { Self.otherCIS.contains(text("person.citizenship") ?? "") }

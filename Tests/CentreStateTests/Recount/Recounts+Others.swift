@@ -123,15 +123,29 @@ extension Recounts {
     }
 
     private mutating func addAccidents() {
-        add("DTP.01") { $0.now("RA-1").count { ($0.number("dead") ?? 0) + ($0.number("injured") ?? 0) > 0 } }
-        add("DTP.02.DEAD") { $0.now("RA-2").count { $0.is("injury", "DEAD-0", "DEAD-30") } }
-        add("DTP.02.INJURED") { $0.now("RA-2").count { $0.is("injury", "HEAVY", "MEDIUM", "LIGHT") } }
+        func victims(_ count: Recount) -> [PlainCard] {
+            let excluded = Set(count["RA-1"].filter { $0.has("exclusion") }.map(\.name))
+            return count.now("RA-2").filter {
+                !excluded.contains($0.text("accident_ref") ?? "") && !$0.is("treatment", "BRIEF")
+            }
+        }
+        func isKilled(_ card: PlainCard) -> Bool {
+            card.is("injury", "DEAD-0", "DEAD-30") && (card.day("died_at") ?? 0) - (card.day("event_date") ?? 0) <= 30
+        }
+        add("DTP.01") { count in
+            let cards = Dictionary(grouping: count["RA-2"]) { $0.text("accident_ref") ?? "" }
+            return count.now("RA-1").count { accident in
+                !accident.has("exclusion") && cards[accident.name]?.allSatisfy { $0.is("treatment", "BRIEF") } != true
+            }
+        }
+        add("DTP.02.DEAD") { victims($0).count(where: isKilled) }
+        add("DTP.02.INJURED") { victims($0).count { !isKilled($0) } }
     }
 
     private mutating func addTerrorism() {
         func isMeant(_ card: PlainCard) -> Bool { !Set(card.list("marks")).isDisjoint(with: ["TERR", "EXTR"]) }
         for mark in ["TERR", "EXTR"] {
-            add("ET.01.\(mark)") { $0.now("CR-1").count { $0.list("marks").contains(mark) } }
+            add("ET.01.\(mark)") { $0.begun.count { $0.list("marks").contains(mark) } }
         }
         add("ET.02") { count in
             func isAccused(_ card: PlainCard) -> Bool { isMeant(card) && !card.is("status", "VICT", "ACQ", "TERM") }

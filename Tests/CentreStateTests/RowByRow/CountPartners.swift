@@ -26,6 +26,7 @@ struct PartnerQuestion: Hashable {
         hasDayBeside = join.later.map { $0.other == nil } ?? false
         keys = join.keys.map { key in
             switch key {
+            case .columns(_, .cardName): .name
             case .columns(_, let other), .reference(let other): .column(other)
             case .subject(_, let other): .subject(other)
             }

@@ -163,6 +163,11 @@ struct CountProgram {
         return place
     }
 
+    private mutating func ownDay(_ later: FactJoin.Later?) -> Int? {
+        guard let later, let own = later.own else { return nil }
+        return add(.offset(register(of: .column(own)), later.shift))
+    }
+
     private mutating func partner(of join: FactJoin, _ partners: CountPartners) -> Partner {
         let keys = join.keys.map { key in
             switch key {
@@ -173,7 +178,7 @@ struct CountProgram {
         }
         return Partner(
             answer: partners.place(of: PartnerQuestion(join)), first: keys[0], second: keys.count > 1 ? keys[1] : nil,
-            later: join.later?.own.map { register(of: .column($0)) }, exists: join.exists)
+            later: ownDay(join.later), exists: join.exists)
     }
 
     // MARK: Running

@@ -1,16 +1,19 @@
+import HandMade
 import Law
 import Reports
 @testable import CentreState
 import Storage
 
 /// Answers plans from the fact tables row by row, and keeps nothing between two counts. It shares no code with the
-/// count over columns, so it judges that one. Tables that joins search are read first.
+/// count over columns, except the rules for the state of an offence, so it judges that one. Tables that joins search
+/// are read first.
 struct CountRun {
     private let plans: [CountPlan]
     private let tables: [String: FactTable]
     private let connection: Connection
     private var numbers = CountNumbers()
     private var partners: CountPartners
+    private var derived: DerivedFacts?
 
     init(plans: [CountPlan], tables: [String: FactTable], connection: Connection) throws {
         self.plans = plans
@@ -88,7 +91,7 @@ struct CountRun {
             tests.append(program.register(of: plan.test, plan.accounted, plan.joins, partners, &numbers))
             tallies.append(
                 CountTally(
-                    groups: plan.groups.map { Self.group($0, &program) },
+                    groups: plan.resolvedGroups.map { Self.group($0, &program) },
                     measure: Self.measure(plan, &program, partners)))
         }
         try read(table, program) { registers, numbers in
@@ -142,18 +145,48 @@ struct CountRun {
         each: (UnsafeMutableBufferPointer<Int64>, CountNumbers) throws -> Void
     ) throws {
         let columns = program.cells.map { name(of: $0, in: table) }
+        let derived = try program.cells.map { try derivedValues(of: $0) }
         let rows = try connection.statement(
-            "SELECT \(columns.isEmpty ? "1" : columns.joined(separator: ", ")) FROM \(table.name)")
+            "SELECT \(columns.isEmpty ? "1" : columns.joined(separator: ", ")) FROM \(table.name) ORDER BY record")
         defer { rows.reset() }
         let forms = program.cells.map { Form($0) }
         var cells = [Int64](repeating: CountNumbers.absent, count: columns.count)
         let registers = UnsafeMutableBufferPointer<Int64>.allocate(capacity: program.registerCount)
         registers.initialize(repeating: 0)
         defer { registers.deallocate() }
+        var row = 0
         while try rows.next() {
-            for place in cells.indices { cells[place] = value(of: forms[place], rows, Int32(place)) }
+            for place in cells.indices {
+                cells[place] = derived[place]?[row] ?? value(of: forms[place], rows, Int32(place))
+            }
+            row += 1
             program.run(cells, into: registers, numbers, partners)
             try each(registers, numbers)
+        }
+    }
+
+    /// Returns the number of each row's value; nil for a stored column.
+    private mutating func derivedValues(of cell: CountProgram.Cell) throws -> [Int64]? {
+        guard case .column(let column) = cell, let offence = column.offence else { return nil }
+        let facts = try derived ?? DerivedFacts(offence.rules.kinds.compactMap { tables[$0] }.flatMap(cards))
+        derived = facts
+        return facts.values(of: offence).map { value in
+            switch value {
+            case .absent: CountNumbers.absent
+            case .integer(let number): number
+            case .text(let text): numbers.text(text)
+            }
+        }
+    }
+
+    private func cards(in table: FactTable) throws -> [FactRow] {
+        let names = (["territory", "day"] + table.columns.map(\.quotedName)).joined(separator: ", ")
+        return try connection.rows("SELECT \(names) FROM \(table.name) ORDER BY record") { row in
+            var card = FactRow(kind: table.kind, name: "", territory: row.text(0), day: Day(Int32(row.integer(1))))
+            for (place, column) in zip(Int32(2)..., table.columns) where !row.isNull(place) {
+                card.values[column.name] = column.isNumber ? .integer(row.integer(place)) : .text(row.text(place))
+            }
+            return card
         }
     }
 
@@ -166,6 +199,7 @@ struct CountRun {
         case .name: "name"
         case .subject(let slot) where !table.slots.contains(slot): "NULL"
         case .subject(let slot): "(SELECT person FROM subject WHERE number = subject_\(slot))"
+        case .column(let column) where column.offence != nil: "NULL"
         case .column(let column): "\"f_\(column.name)\""
         }
     }

@@ -29,7 +29,7 @@ struct CountTally {
     private let groups: [Group]
     private let measure: Measure
     /// Positions in `figures`, by the values of the groups.
-    private var places = PairTable()
+    private var places: [[Int64]: Int] = [:]
     private var figures: [Int64] = []
     /// True if a sum exceeds `sumLimit`. The figures are then invalid.
     private(set) var isTooLarge = false
@@ -38,39 +38,29 @@ struct CountTally {
     private var values = PairTable()
 
     init(groups: [Group], measure: Measure) {
-        precondition(groups.count <= 2, "a figure has \(groups.count) groups instead of at most 2")
         self.groups = groups
         self.measure = measure
         // Without groups, even an empty count returns one row.
-        if groups.isEmpty { _ = place(under: 0, 0) }
+        if groups.isEmpty { _ = place(under: []) }
     }
 
     mutating func add(_ registers: UnsafeMutableBufferPointer<Int64>, _ numbers: CountNumbers) {
-        var under: (first: Int64, second: Int64) = (0, 0)
-        var set: (isFirst: Bool, number: Int64)?
-        for place in groups.indices {
-            let value: Int64
-            switch groups[place] {
-            case .text(let register), .number(let register), .wholeSet(let register): value = registers[register]
+        var keys: [[Int64]] = [[]]
+        for group in groups {
+            switch group {
+            case .text(let register), .number(let register), .wholeSet(let register):
+                for place in keys.indices { keys[place].append(registers[register]) }
             case .set(let register):
-                value = 0
-                set = (place == 0, registers[register])
+                guard registers[register] != CountNumbers.absent else { return }
+                let elements = numbers.elements(ofSet: registers[register]).map { numbers.element(at: $0) }
+                keys = keys.flatMap { key in elements.map { key + [$0] } }
             }
-            if place == 0 { under.first = value } else { under.second = value }
         }
-        guard let set else { return count(registers, under: under.first, under.second) }
-        guard set.number != CountNumbers.absent else { return }
-        for place in numbers.elements(ofSet: set.number) {
-            let element = numbers.element(at: place)
-            if set.isFirst { under.first = element } else { under.second = element }
-            count(registers, under: under.first, under.second)
-        }
+        for key in keys { count(registers, under: key) }
     }
 
-    private mutating func count(
-        _ registers: UnsafeMutableBufferPointer<Int64>, under first: Int64, _ second: Int64
-    ) {
-        let place = place(under: first, second)
+    private mutating func count(_ registers: UnsafeMutableBufferPointer<Int64>, under key: [Int64]) {
+        let place = place(under: key)
         switch measure {
         case .amount(nil): figures[place] += 1
         case .amount(let register?):
@@ -86,26 +76,17 @@ struct CountTally {
         }
     }
 
-    /// Returns the position of the figure for two group values. An empty first value gets its own number, because
-    /// `PairTable` marks free slots with `absent`.
-    private mutating func place(under first: Int64, _ second: Int64) -> Int {
-        let first = first == CountNumbers.absent ? Self.emptyFirst : first
-        let (place, isNew) = places.insert(first, second, Int64(figures.count))
-        if isNew { figures.append(0) }
-        return Int(place)
+    private mutating func place(under key: [Int64]) -> Int {
+        if let known = places[key] { return known }
+        places[key] = figures.count
+        figures.append(0)
+        return figures.count - 1
     }
 
-    private static let emptyFirst = CountNumbers.absent + 1
-
     func rows(_ numbers: CountNumbers) -> [CountRow] {
-        var rows: [CountRow] = []
-        places.forEach { first, second, place in
-            let under = [first == Self.emptyFirst ? CountNumbers.absent : first, second]
-            rows.append(
-                CountRow(
-                    groups: zip(groups, under).map { Self.value($1, of: $0, numbers) }, value: figures[Int(place)]))
+        places.map { key, place in
+            CountRow(groups: zip(groups, key).map { Self.value($1, of: $0, numbers) }, value: figures[place])
         }
-        return rows
     }
 
     private static func value(_ number: Int64, of group: Group, _ numbers: CountNumbers) -> FactValue {

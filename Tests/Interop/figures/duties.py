@@ -16,15 +16,16 @@ def test_published_figures_stay_until_a_revision(country):
         site = country.folder / "site"
         shutil.rmtree(site, ignore_errors=True)
         country.run("product", "build", "--form", "1-M", "--to", str(site))
-        reports = [country.get(f"reports/1-M?public=true&period={one}") for one in ("2024-Q1", "2024-02,2024-03")]
-        files = {path: path.suffix == ".csv" and path.read_bytes() for path in site.rglob("2024-0[23].*")}
+        periods = "2024-Q1", "2024-2M,2024-Q1", "2024-03"
+        reports = [country.get(f"reports/1-M?public=true&period={one}") for one in periods]
+        files = {path: path.suffix == ".csv" and path.read_bytes() for path in site.rglob("2024-[2Q][M1].*")}
         return files, [(report["figures"], report["parts"]) for report in reports]
 
     def tasks():
         return next(line["count"] for line in country.get("desk")["lines"] if line["work"] == "changed-forms")
 
-    for month in "2024-02", "2024-03":
-        place(month)
+    for period in "2024-2M", "2024-Q1":
+        place(period)
     before = published()
     country.run("record", "cancel", country.number("CR-1", "2024-02-29"), "--reason", "ERR")
     fraud = 'articles=[{"code":"CC-190","part":"2"}]'
@@ -35,11 +36,12 @@ def test_published_figures_stay_until_a_revision(country):
     country.run("sender", "register", "FORGOTTEN", "--before", NOW, *ACT)
     country.wait_for_derivation()
     assert len(before[0]) > 40 and published() == before
-    assert "figures as published" in (country.folder / "site/en/1-M/2024-02.html").read_text()
-    wait_until("the desk has both months", lambda: tasks() == 2)
+    assert "figures as published" in (country.folder / "site/en/1-M/2024-2M.html").read_text()
+    wait_until("the desk has both periods", lambda: tasks() == 2)
     assert country.run("report", "due").count("changed since publication") == 2
-    place("2024-02", "--note", "A duplicate was cancelled")
-    assert tasks() == 1 and country.get("reports/1-M?public=true&period=2024-Q1")["figures"][0]["value"] == 1
+    place("2024-2M", "--note", "A duplicate was cancelled")
+    assert tasks() == 1 and country.get("reports/1-M?public=true&period=2024-2M")["figures"][0]["value"] == 0
+    assert country.get("reports/1-M?public=true&period=2024-Q1")["figures"][0]["value"] == 2
 
 
 def test_a_request_is_answered_with_a_query_and_extended_from_its_deadline(country):

@@ -105,5 +105,7 @@ def test_an_offline_office_counts_its_own_cards_and_never_answers_for_the_nation
     assert "Local and provisional" in at_office(country, "query", "CR-1", "--local", "--list", "--format", "csv", *WHY)
     for member in {"persons": True}, {"with": ["CR-1"]}, {"without": ["CT-1"]}, {"where": ["territory=KZ-75"]}:
         assert "needs the centre" in office.local("query", {"kind": "CR-2", "local": True} | member)["detail"]
+    for member in {"by": ["state"]}, {"where": ["article=188"]}:
+        assert "needs the centre" in office.local("query", {"kind": "CR-1", "local": True} | member)["detail"]
     for action in "query.count", "query.list":
         assert action in at_office(country, "journal", "show", "--action", action)

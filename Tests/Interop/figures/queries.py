@@ -28,6 +28,25 @@ def test_a_verdict_is_linked_to_its_own_defendant_also_from_a_joined_case(countr
     assert note in country.count("CR-2", without=["CT-1"])["notes"]
 
 
+def test_states_hold_for_the_last_day_of_each_period(country):
+    result = country.count("CR-1", HERE, period="2026-03..2026-04", compare="2026-03", by=["state"])
+    assert (cells(result)["COURT"], cells(result, "compared")["OPEN"]) == (4, 4), result
+    assert "States of offences as of 30.04.2026; 31.03.2026." in result["notes"]
+    assert not any("before removals" in note for note in result["notes"])
+    assert any("state!=REMOVED" in note for note in country.count("CR-1", HERE, by=["article"])["notes"])
+    assert documents(country, "CR-1", "state=COURT", "month=2026-03") == []
+    assert len(documents(country, "CR-1", "outcome=COURT", "counted_on<=2026-04-30", "month=2026-03")) == 4
+
+
+def test_offences_that_are_not_removed_are_the_official_figure(country):
+    figures = country.get("reports/1-M?period=2026&indicator=1M.01")["figures"]
+    where = "state!=REMOVED", "article!=CC-000,CC-001"
+    found = cells(country.count("CR-1", *where, period="2026", by=["first_office"]))
+    assert found == {one["territory"]: one["value"] for one in figures[1:] if one["value"]}, (found, figures)
+    request = {"kind": "1-M", "indicator": "1M.01", "period": "2026", "where": ["territory=KZ-75"]}
+    assert country.cards(request)["total"] == found["KZ-75"]
+
+
 def test_an_article_is_matched_with_its_own_part(country):
     code, part = "articles.code", "articles.part"
     assert documents(country, "CR-1", f"{part}=3", f"{code}=188") == ["joined-2"]
@@ -102,6 +121,7 @@ def test_a_query_without_a_true_answer_is_refused(country):
         ({"where": ["articles.part=02"]}, "not valid"),
         ({"share": True}, "requires by"),
         ({"where": ["month=2026-03"], "period": "2026", "compare": "2025"}, "No day"),
+        ({"where": ["state=REMOVD"]}, "are: REMOVED ("),
         ({"where": ["articles.part=1..3"]}, "no order"),
         ({"where": ["articles.code=188", "articles.code=190"], "by": ["articles.part"]}, "which article"),
         ({"where": ["territory=Алматы"]}, "are: KZ-75 ("),

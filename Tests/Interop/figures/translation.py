@@ -1,6 +1,8 @@
 """Translates a source of an indicator in forms.json into a query, and separately into SQL."""
 
 FIRST, LAST = "2026-01-01", "2026-12-31"
+# Fields of CR-1 that follow from the decisions in a period. No card has them.
+DERIVED = {"state", "removal", "outcome", "point"}
 
 
 class Inexpressible(Exception):
@@ -38,7 +40,17 @@ def conditions(test):
     raise Inexpressible(test)
 
 
+def reads_state(source):
+    def fields(test):
+        return {one for part in test if isinstance(part, list) for one in fields(part)} | set(map(str, test[1:2]))
+
+    is_own = source["kind"] == "CR-1" and DERIVED & fields(source.get("if", []))
+    return bool(is_own) or any(map(reads_state, source.get("joins", [])))
+
+
 def query(source):
+    if reads_state(source):
+        raise Inexpressible(source)
     request = {"kind": source["kind"], "where": conditions(with_span(source)), "with": [], "without": []}
     match source["measure"]:
         case ["sum", field]:

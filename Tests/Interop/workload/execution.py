@@ -2,7 +2,7 @@
 
 import re
 
-from workload import holds, oracles
+from workload import holds, oracles, standings
 from workload.inputs import present
 from workload.network import OFFICES
 
@@ -43,6 +43,8 @@ def execute(state, step):
         oracles.check_wanted(state, names if is_local and do in oracles.CORRECTIONS else state.notices)
     if do in ("confirm", "reopen") or step.get("is_doubted"):
         holds.check(state, [step["record"]])
+    if step.get("record") in state.decided:
+        standings.check(state, step)
 
 
 def renew_links(state):
@@ -73,6 +75,8 @@ def request(state, step):
     if do == "confirm":
         # The version differs in a replay, so a step does not store it.
         body |= {"seen": node.call(path, body | {"dry_run": True})[1].get("seen", "0")}
+    if do == "decide":
+        body["entry"] = "1/" + body["entry"]
     status, response = destroy(state.network, body) if do == "destroy" else node.call(path, body)
     response = response if isinstance(response, dict) else {}
     note(state, step, status, response)
@@ -103,6 +107,8 @@ def note(state, step, status, response):
         state.reassigned.add(name)
     elif do == "confirm":
         state.confirmed |= {name, *(state.names.get(number) for number in response["numbers"])}
+    elif do == "decide":
+        state.decided[name] = response["entry"]
     elif do == "reopen":
         state.confirmed.discard(name)
     elif do == "join":

@@ -5,6 +5,7 @@ an empty queue cannot satisfy it: a theft with a mark that no theft has, and an 
 """
 
 import collections
+import zlib
 from typing import Any
 
 from nodes import TODAY
@@ -103,7 +104,15 @@ def is_certified(state: State, name: str) -> bool:
     convicts = fields.get("outcome") == "CONV" and fields.get("court.in_force", "unknown") <= str(TODAY)
     if not convicts or "unknown" in person.values() or name in state.reassigned:
         return False
-    return bool(state.network.centre.call("persons/certify", person | WHY)[0] == 200)
+    # The options vary with the card, and not with the dice, so that a repeated check sends the same request.
+    choice = zlib.crc32(name.encode())
+    options = {"interim": True, "patronymic": "-", "birthplace": "Тараз\n– №", "language": "kk"}
+    request = person | WHY | {key: value for bit, (key, value) in enumerate(options.items()) if choice >> bit & 1}
+    status, _ = state.network.centre.call("persons/certify", request | {"kind": "corruption"})
+    if status >= 500 and status != 503:
+        state.fail(ORACLE, "a certificate about corruption fails", status, name)
+    status, paper = state.network.centre.call("persons/certify", request)
+    return bool(status == 200 and not paper.get("interim"))
 
 
 def check(state: State, names: list[str]) -> None:

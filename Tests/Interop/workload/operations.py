@@ -1,5 +1,6 @@
 """The operations of the workload. Each yields its steps, and sees their effects before it yields the next."""
 
+import datetime
 import re
 
 from nodes import ACT, TODAY
@@ -16,6 +17,7 @@ OPERATIONS = {
     "whole": 100,
     "officer": 150,
     "cancel": 25,
+    "undo": 12,
     "repeat": 25,
     "resolve": 50,
     "transfer": 20,
@@ -25,6 +27,7 @@ OPERATIONS = {
     "reassign": 5,
     "confirm": 12,
     "reopen": 4,
+    "decide": 4,
     "block": 8,
     "unblock": 25,
     "destroy": 3,
@@ -36,8 +39,9 @@ OPERATIONS = {
 }
 # Sequences that chance would seldom produce.
 STORIES = {"race": 35, "change_back": 4, "lists": 10, "wanted": 10, "slip": 5, "mark": 4, "child": 2, "twice": 3}
+STORIES |= {"veto": 4}
 # What gives an operation something to work on.
-PREPARATIONS = {"resolve": "race", "unblock": "block", "confirm": "mark", "reopen": "confirm"}
+PREPARATIONS = {"resolve": "race", "unblock": "block", "confirm": "mark", "reopen": "confirm", "undo": "cancel"}
 
 
 class Operations:
@@ -174,6 +178,13 @@ class Operations:
                 "body": correction_of(self.cards[name], self.name, name) | {"kind": "CAN"},
             }
 
+    def undo(self, name=None):
+        """An officer restores a record, which is usually cancelled."""
+        cancelled = [one for one, record in self.state.national.items() if record["state"] == "cancelled"]
+        name = name or self.pick([*cancelled, self.record()])
+        at = self.pick([self.office(name), "centre"])
+        yield {"do": "undo", "at": at, "record": name, "path": f"records/@{name}/restore", "body": {"reason": "ERR"}}
+
     def resolve(self):
         found = [(name, one) for name, record in self.state.national.items() for one in record["discrepancies"]]
         if found:
@@ -264,6 +275,20 @@ class Operations:
 
     def reopen(self):
         yield from self.decide_hold("reopen", {}, confirmed="true")
+
+    def decide(self):
+        """A prison term has passed without a release. A supervisor decides, and the verdict may then be corrected."""
+        yield from self.connect()
+        days = ["event_date", "doc_date", "court.act_date", "court.in_force"]
+        verdict = dict.fromkeys(days, str(TODAY - datetime.timedelta(days=700))) | self.inputs.stranger("CT-1", 1970)
+        verdict |= {"outcome": "CONV", "sentence_kind": "PRISON", "sentence_months": 6, "conditional": False}
+        if name := (yield from self.plain("CT-1", changes=verdict | {"case_no": "case-" + self.name})):
+            outcome = self.pick([{"outcome": "in_custody"}, {"outcome": "ended", "day": str(TODAY)}])
+            body = outcome | {"entry": "#" + name, "reason": "reply of the prison", "basis": "order 1"}
+            at = self.pick(["centre", *filter(self.network.is_online, OFFICES)])
+            yield self.decision("decide", "standings/decide", body, name) | {"at": at}
+            if self.dice.random() < 0.5:
+                yield from self.correct("field", name, changes={"sentence_months": 7})
 
     def block(self, name=None):
         scope = {"iin": self.pick(self.inputs.persons)["person.iin"]}
@@ -380,6 +405,17 @@ class Operations:
             second = yield from self.submit("register", "first", again, is_doubted=True)
             if second and self.dice.random() < 0.4:
                 yield from self.cancel(self.pick([first, second]))
+
+    def veto(self):
+        """An officer cancels a signed card. The cancellation may then be confirmed, undone, or both."""
+        yield from self.connect()
+        if name := (yield from self.register(self.pick(["CT-1", "WN-1"]), "signed")):
+            yield from self.cancel(name, "centre")
+            if self.dice.random() < 0.6:
+                body = {"number": "#" + name, "code": "R373", "basis": "order 1"}
+                yield self.decision("confirm", "held/confirm", body, name)
+            if self.dice.random() < 0.6:
+                yield from self.undo(name)
 
     def wanted(self):
         """A wanted notice loses what identifies its person, and may then be ended."""

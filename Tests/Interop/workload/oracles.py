@@ -11,10 +11,10 @@ import local_queries
 from nodes import TODAY, proof
 from workload import holds
 from workload.inputs import MARKUP, content
-from workload.network import OFFICES, WHY, Fatal, remaining
+from workload.network import OFFICES, SIGNER, WHY, Fatal, remaining
 
 CORRECTIONS = ("field", "whole", "officer")
-AMENDMENTS = (*CORRECTIONS, "cancel", "resolve", "restore")
+AMENDMENTS = (*CORRECTIONS, "cancel", "resolve", "restore", "undo")
 # Intake fills these in from the articles.
 FILLED = {"severity", "marks"}
 # These describe one document, and are no part of a whole card's content.
@@ -48,11 +48,25 @@ def check_response(state, step, checked, response, before, after):
             state.fail("a refusal changes nothing", do, (before, after), name)
     elif "blocked" in restrictions(before):
         state.fail("restricted data stay unchanged", do, before["restrictions"], name)
+    elif do in ("cancel", "undo"):
+        check_cancellation(state, step, before, after)
     elif do in CORRECTIONS:
         check_values(state, step, after)
         check_validity(state, step, before, after)
     elif after and do not in AMENDMENTS and not restrictions(after):
         check_values(state, step, after)
+
+
+def check_cancellation(state, step, before, after):
+    """An officer alone cancels no signed card. A restoration leaves no cancellation, in force or held."""
+    if "fields" not in before or "fields" not in after or restrictions(before):
+        return
+    shown = (after["state"] == "cancelled", any(one["code"] == "R373" for one in after.get("holds", [])))
+    is_signed = before["fields"].get("sender_subject") == SIGNER and before["fields"].get("kind") != "ZERO"
+    if step["do"] == "undo" and any(shown):
+        state.fail("a restored record counts", shown, after, step["record"])
+    elif step["path"].endswith("/cancel") and is_signed and before["state"] != "cancelled" and shown != (False, True):
+        state.fail("a signed card counts until a supervisor confirms its cancellation", shown, after, step["record"])
 
 
 def check_values(state, step, record, only_stated=False):
@@ -375,8 +389,9 @@ def check_links(state):
     centre, year = state.network.centre, str(TODAY.year)
     figures = centre.get("reports/1-M", period=year)["figures"]
     form = {one["indicator"]: one["value"] for one in figures if one["territory"] == "KZ"}
-    to_court = {"with": ["CR-3"], "where": ["CR-3.decision=COURT", "CR-3.year=" + year]}
-    for code, request in ("1M.01", {"period": year}), ("1M.03", to_court):
+    states = {"1M.01.GROSS": [], "1M.01": ["state!=REMOVED"], "1M.01.REMOVED": ["state=REMOVED"]}
+    for code, where in states.items():
+        request = {"period": year, "where": where}
         if (total := centre.get("query", request | {"kind": "CR-1"})["total"]["value"]) != form[code]:
             state.fail("a query equals its form", code, (total, form[code]))
     for kind, other in ("CR-2", "CT-1"), ("CT-1", "CR-2"), ("CR-2", "CR-1"), ("WN-1", "WN-2"):

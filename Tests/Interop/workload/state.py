@@ -29,6 +29,8 @@ class State:
         self.notices, self.reassigned = {}, set()
         # The records of which a supervisor has confirmed something.
         self.confirmed = set()
+        # The register entry of each verdict about which a supervisor has decided.
+        self.decided = {}
 
     def number(self, name, at=""):
         return self.numbers.get(self.twins.get((at, name), name), name)

@@ -69,12 +69,12 @@ struct CollectionBookTests {
         let problem = await #expect(throws: ProblemAnswer.self) {
             _ = try await book("CRIME", "2026-Q3", from: Unfiled(node: node, form: "10"))
         }
-        #expect(problem?.detail.contains("The form 10 for 2026-Q3 is not filed") == true)
+        #expect(problem?.detail.contains("The form 10 for 2026-9M is not filed") == true)
         let unknown = await #expect(throws: ProblemAnswer.self) { _ = try await book("CRIME", "2026-H1") }
         #expect(unknown?.code == "invalid", "this one is quarterly")
     }
 
-    /// The form on administrative offences is due on the 20th, and the collection on the 14th.
+    /// The form on administrative offences was due on the 20th in 2026, and the collection on the 14th.
     @Test func figuresThatAreFiledLaterAreMarked() async throws {
         let text = try await book("CRIME", "2026-Q3", from: Unfiled(node: node, form: "1-AD"))
         #expect(text.contains("Предварительные данные") && !text.contains("Алдын ала дерек"))
@@ -94,11 +94,11 @@ struct CollectionBookTests {
                 code: "V901", severity: "E", message: "changed", indicator: "3K.01", territory: "KZ", cut: "",
                 expected: 1, found: 2)
         ]
-        node.checkedPeriod = "2026-08"
+        node.checkedPeriod = "2026-9M"
         let changed = node
         let problem = await #expect(throws: ProblemAnswer.self) {
             _ = try await book("CORRUPTION", "2026-Q3", from: changed)
         }
-        #expect(problem?.detail.contains("3-K for 2026-08 breaks rule V901") == true)
+        #expect(problem?.detail.contains("3-K for 2026-9M breaks rule V901") == true)
     }
 }

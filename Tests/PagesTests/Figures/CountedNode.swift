@@ -37,6 +37,10 @@ struct CountedNode: Asking {
     var position: UInt64 = 18_402_113
     var moment = "2026-12-20T07:00:00.000Z"
     var openQuestions: UInt64?
+    /// Periods that were filed under former counting rules.
+    var formerCounts: Set<String> = []
+    /// Periods whose data have changed since their filing.
+    var changed: Set<String> = []
     /// Answer to a question for a section.
     var section: ReportSection?
 
@@ -96,6 +100,10 @@ struct CountedNode: Asking {
             placed: isPlaced && !isSeries
                 ? [ReportRunAnswer.Placing(revision: 1, act: "112-ө", date: placedOn, note: "")] + revisions : [])
         answer.openQuestions = openQuestions
+        if query["public"] != nil, formerCounts.contains(text) {
+            answer.declaration = ReportDeclaration(FormDeclaration(form, isFormerCount: true), in: language)
+        }
+        if query["public"] != nil, changed.contains(text) { answer.sincePublication = PublishedChange.kept.rawValue }
         answer.sections = form.sections.map(\.code)
         if query["section"] == section?.code { answer.section = section }
         answer.missing = (gapPeriod ?? text) == text ? gaps : []

@@ -39,13 +39,17 @@ struct FormPageTests {
         let page = try await page(CountedNode(edition: Self.edition.get(), counts: [200]), .en)
         for text in [
             "<summary>Offences in cases sent to court</summary>",
-            "<li>There is a card: CR-3 Decision in a criminal case",
-            "<li>Same: Case number</li>", "<li>Decision = sent to court</li>",
+            "<li>Outcome in the period = sent to court</li>", "<li>Territory: Office that holds the case</li>",
             "<li>Accounting date: in the period</li>",
             "≠ criminal misconduct (misdemeanour)</li>",
         ] {
             #expect(page.contains(text), "\(text) is missing")
         }
+        let edition = try Self.edition.get()
+        let cases = try #require(edition.form("3-K")?.indicators.first { $0.code == "3K.03.COURT" })
+        let joined = FigureMethod(edition: edition, language: .en).html(cases).text
+        let parts = ["There is a card: CR-3 Decision in a criminal case", "Same: Case number", "= sent to court</li>"]
+        #expect(parts.allSatisfy(joined.contains), "\(joined)")
     }
 
     /// The name of a unit is in the singular, so it cannot follow a number.
@@ -139,8 +143,25 @@ struct FormPageTests {
         let shortened = try await page(young, .en, query: ["years": "3"])
         #expect(shortened.contains("Earlier years have no records") && !shortened.contains(">2024</th>"))
         let december = try #require(ReportPeriod("2026-12"))
-        let longest = Trend.first(of: december, years: Trend.spans.last)
-        #expect(ReportSeries(longest.text + "..2026-12")?.periods.count == 120)
+        let form = try #require(node.edition.form("1-M"))
+        #expect(Trend.shown(upTo: december, in: form, years: Trend.spans.last).count == 120)
+    }
+
+    @Test func anOfficialPeriodLeadsToOfficialOnesAndASingleMonthSaysWhatItCounts() async throws {
+        let node = CountedNode(edition: try Self.edition.get(), counts: [200])
+        func text(_ page: some Page, _ period: String) async throws -> String {
+            let visit = node.visit(.en, names: ["form": "1-M", "period": period])
+            guard case .page(_, let content, 200) = try await page.show(visit) else { return "" }
+            return content.text
+        }
+        let official = try await text(FormOfPeriod(), "2026-Q1")
+        for part in ["/2026-2M\">←", "/2026-4M\">", "Cumulative from January", ">January to February</th>"] {
+            #expect(official.contains(part), "\(part) is missing")
+        }
+        let note = "This is not the official period"
+        #expect(!official.contains(note))
+        #expect(try await text(FormOfPeriod(), "2026-03").contains(note))
+        #expect(try await text(FormSheetPage(), "2026-03").contains(note))
     }
 
     @Test func theFirstMonthsOfAYearAreAmongThePeriods() async throws {
@@ -159,7 +180,9 @@ struct FormPageTests {
             source.files[file] = Array(old.replacing(text, with: other, maxReplacements: 1).utf8)
         }
         let offences = #""unit":"OFFENCE","sources":[{"kind":"CR-1","if":"#
-        try change("forms.json", offences + "[],", to: offences + #"["in","severity","GRAVE"],"#)
+        try change(
+            "forms.json", offences + #"["not",["in","state","REMOVED"]],"#,
+            to: offences + #"["in","severity","GRAVE"],"#)
         try change("regions.json", #""from":"2022-06-08""#, to: #""from":"2025-06-08""#)
         let node = CountedNode(edition: try Self.edition.get(), counts: [200])
         func trend(_ indicator: String, _ query: [String: String] = [:]) async throws -> String {
@@ -295,7 +318,7 @@ struct FormPageTests {
         let visit = node.visit(.kk, names: ["form": "1-M"], query: ["period": "2026-Q3", "territory": "KZ-39"])
         #expect(try await FormChoice().show(visit) == .redirect("/kk/forms/1-M/2026-Q3?territory=KZ-39"))
         let newest = node.visit(.kk, names: ["form": "1-M"])
-        #expect(try await FormChoice().show(newest) == .redirect("/kk/forms/1-M/2026-11"))
+        #expect(try await FormChoice().show(newest) == .redirect("/kk/forms/1-M/2026-11M"))
     }
 
     @Test func aNarrowScreenBeginsAtTheNewestPeriod() async throws {
@@ -334,7 +357,7 @@ struct FormPageTests {
         }
     }
 
-    @Test(arguments: [(Language.kk, "макеті бекітілмеген"), (.ru, "Макет формы не утверждён")])
+    @Test(arguments: [(Language.kk, "Жүйенің өз көрсеткіштері"), (.ru, "Собственные показатели системы")])
     func eachFormIsAPaperAndAWorkbook(language: Language, mark: String) async throws {
         let edition = try Self.edition.get()
         let node = CountedNode(edition: edition, counts: [200])
@@ -358,7 +381,7 @@ struct FormPageTests {
     }
 
     /// Enters the layout that `ops/docs/using/editing-the-law.md` shows to supervisors.
-    @Test func theLayoutOfTheManualReplacesTheMark() async throws {
+    @Test func theLayoutOfTheManualCitesItsOrder() async throws {
         let manual = try Repository.text(of: "ops/docs/using/editing-the-law.md")
         let layout = String(try #require(manual.firstMatch(of: /```json\n("layout":[^`]+)\n```/)).1)
         var source = try #require(EditionSource.embedded().last)
@@ -375,7 +398,7 @@ struct FormPageTests {
             Issue.record("the form is no page")
             return
         }
-        #expect(page.text.contains("Приказ № 5 от 1 марта 2027 года") && !page.text.contains("не утверждён"))
+        #expect(page.text.contains("Приказ № 5 от 1 марта 2027 года"))
         #expect(page.text.contains("<th scope=\"rowgroup\" colspan=\"6\">Зарегистрировано</th>"))
     }
 

@@ -65,16 +65,17 @@ struct FormSheetTests {
         }
         #expect(places == places.sorted())
         #expect(page.contains("<td>200</td><td>193</td><td>+3,6</td><td>100</td>"))
-        #expect(page.contains("CC-188</th><td>237</td><td>237</td><td>0,0</td>"))
+        #expect(page.contains("188. Кража</th><td>237</td><td>237</td><td>0,0</td>"))
         let names = try tabs(sheet).map(\.name)
-        #expect(names.count == 4 && names.prefix(2) == ["Форма 1-М", "1. Территория"])
+        #expect(names.count == 5 && names.prefix(2) == ["Форма 1-М", "1. Территория"])
     }
 
     @Test func severalPeriodsHaveARowEachAndTwoAreCompared() async throws {
         let pair = try await sheet("2025-11,2026-11", .en, indicator: "1M.01").paper.html.text
         #expect(pair.contains("November 2025</th><td>22,860</td></tr>") && pair.contains("%</th><td>+0.6</td></tr>"))
         let series = try await sheet("2026-01..2026-11", .en).paper.html.text
-        #expect(series.contains("January 2026 – November 2026") && series.ranges(of: "scope=\"row\"").count == 11)
+        // The eight indicators need two tables.
+        #expect(series.contains("January 2026 – November 2026") && series.ranges(of: "scope=\"row\"").count == 22)
         #expect(!series.contains("Not published"))
     }
 

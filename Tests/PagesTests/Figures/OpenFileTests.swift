@@ -59,7 +59,8 @@ struct OpenFileTests {
         var node = CountedNode(edition: try Self.edition.get(), counts: [3, 40, 60])
             .withDue("1-M", "2026-11", "2026-H1", "2026-9M", "2025")
         (node.gaps, node.unknown) = (Self.gaps, ["1M.03"])
-        node.furtherParts = [("articles.code", "CC-188", 237), ("articles.code", "CC-99", 1)]
+        node.furtherParts = [("articles.code", "CC-188", 237), ("articles.code", "CC-99-ATTEMPT", 1)]
+        node.formerCounts = ["2025"]
         for (path, bytes) in try await node.site().files.map({ ($0.path, $0.bytes) }) {
             let file = folder.appendingPathComponent(path)
             try FileManager.default.createDirectory(
@@ -153,7 +154,7 @@ struct OpenFileTests {
             #expect(file.contains(terms.contact) && file.contains(terms.licence), "\(ending)")
         }
         let page = String(decoding: try #require(files["en/1-M/2026-11.html"]), as: UTF8.self)
-        #expect(page.contains("Next release: December 2026, due on "))
+        #expect(page.contains("Next release: 2026, due on "))
         let silent = try await Self.site()
         let other = String(decoding: try #require(silent["en/1-M/2026-11.html"]), as: UTF8.self)
         #expect(!other.contains("Licence") && !other.contains("Contact"))

@@ -67,6 +67,23 @@ struct ReturnedAdministrationTests {
         }
     }
 
+    @Test func noLossAndNoLaterSettingBringsSetupBack() {
+        let end = decision(.endOfSetup, Decision.Act.endOfSetup)
+        let optional = decision(.setting(.requiresOfficers, isOn: false), "2")
+        let required = decision(.setting(.requiresOfficers, isOn: true), "3")
+        #expect(restore(kept: [required], lost: []).isInSetup)
+        for since in [[], [optional], [required], [end]] {
+            #expect(!restore(kept: [], since: since, lost: [end]).isInSetup)
+        }
+        let loosened = restore(kept: [], lost: [end, optional])
+        #expect(!loosened.isInSetup && !loosened.areRequired)
+        for (lost, isOrdered) in [([end], false), ([end, optional], false), ([required, end], true)] {
+            var territory = OfficerRegister()
+            territory.keep(lost: lost)
+            #expect(!territory.isInSetup && territory.areRequiredByOrder == isOrdered)
+        }
+    }
+
     @Test func aRuleThatTheSameActHasSwitchedOnAgainComesBack() {
         let all = (1...3).map { decision(.setting(.requiresOfficers, isOn: $0 != 2), "1", signature: $0) }
         for count in 0...2 {

@@ -124,8 +124,11 @@ struct SeatTests {
         #expect(refusal(registry) == Registry.Refusal("closed", "by act 1"))
     }
 
-    @Test func aClosedOfficeGetsNoSeat() {
-        #expect(refusal(registry(closed: ["KZ-75"]))?.code == "closed")
+    @Test func aClosedOfficeGetsASeatOnlyForALogThatItStillDelivers() {
+        var ended = registry(closed: ["KZ-75"])
+        #expect(refusal(ended) == nil)
+        ended.authors[Self.former]?.closed = "by act 1"
+        #expect(refusal(ended)?.code == "closed")
         #expect(refusal(registry(closed: ["KZ-75"]), .rebuilt, token())?.code == "closed")
     }
 

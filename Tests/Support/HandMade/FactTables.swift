@@ -1,5 +1,6 @@
 package import Law
 package import Reports
+import Synchronization
 
 /// The facts of one merged record that is not cancelled.
 package struct FactRow: CardFacts, Hashable, Sendable {
@@ -14,6 +15,9 @@ package struct FactRow: CardFacts, Hashable, Sendable {
     package var subjects: [UInt16: Int64]
     /// Values by the name of their column. A set is written as `,A,B,`.
     package var values: [String: FactValue]
+    /// The rows of its `FactTables`, and its position among those of its kind.
+    fileprivate var derived: DerivedFacts?
+    fileprivate var place = 0
 
     package init(
         kind: String, name: String, territory: String, day: Day, isLate: Bool = false,
@@ -29,14 +33,39 @@ package struct FactRow: CardFacts, Hashable, Sendable {
     }
 
     package func value(_ column: FactColumn) -> FactValue {
-        switch column {
+        if let offence = column.offence { return derived?.values(of: offence)[place] ?? .absent }
+        return switch column {
+        case .accountingDay: .integer(Int64(day.number))
         case .territory: .text(territory)
         case .cardName: .text(name)
         case .sender: .text(String(name.prefix { $0 != "/" }))
         default: values[column.name] ?? .absent
         }
     }
+}
 
+/// The derived facts of some rows. The rules are those of the program, which `OffenceHistoryTests` checks.
+package final class DerivedFacts: Hashable, Sendable {
+    private let rows: [FactRow]
+    private let offences = Mutex<[OffenceRules: OffenceRows]>([:])
+    private let columns = Mutex<[OffenceColumn: [FactValue]]>([:])
+
+    /// - Parameter rows: rows in the order of their anchors.
+    package init(_ rows: [FactRow]) { self.rows = rows }
+
+    /// Returns a value for each offence among the rows.
+    package func values(of column: OffenceColumn) -> [FactValue] {
+        if let known = columns.withLock({ $0[column] }) { return known }
+        let all = offences.withLock { $0[column.rules] } ?? OffenceRows(cards: rows, rules: column.rules)
+        offences.withLock { $0[column.rules] = all }
+        let values = all.values(of: column)
+        columns.withLock { $0[column] = values }
+        return values
+    }
+
+    package static func == (left: DerivedFacts, right: DerivedFacts) -> Bool { left === right }
+
+    package func hash(into hasher: inout Hasher) { hasher.combine(ObjectIdentifier(self)) }
 }
 
 /// Answers plans from rows in memory, in the simplest way. Tests compare the store's figures with its answers.
@@ -46,7 +75,14 @@ package struct FactTables: Sendable {
 
     package init(_ rows: [FactRow], duties: [DutyRow] = []) {
         self.duties = duties
-        self.rows = Dictionary(grouping: rows, by: \.kind)
+        let derived = DerivedFacts(rows)
+        self.rows = Dictionary(grouping: rows, by: \.kind).mapValues { own in
+            own.indices.map { place in
+                var row = own[place]
+                (row.derived, row.place) = (derived, place)
+                return row
+            }
+        }
     }
 
     /// Returns the answer to one plan, in ascending order of groups.
@@ -54,7 +90,7 @@ package struct FactTables: Sendable {
         if plan.kind == CountPlan.duties { return DutyRow.answer(plan, from: duties) }
         var members: [[FactValue]: [FactRow]] = [:]
         for row in matching(plan.kind, plan.test, plan.accounted, plan.joins) {
-            for key in row.keys(in: plan.groups) { members[key, default: []].append(row) }
+            for key in row.keys(in: plan.resolvedGroups) { members[key, default: []].append(row) }
         }
         // Without groups there is always one row, even if nothing was counted, as in SQL.
         if plan.groups.isEmpty && members.isEmpty { members[[]] = [] }
@@ -145,7 +181,7 @@ extension FactJoin {
         guard let later else { return true }
         guard let day else { return false }
         guard let column = later.own else { return true }
-        return FactTables.number(row.value(column)).map { day > $0 } ?? false
+        return FactTables.number(row.value(column)).map { day > $0 + later.shift } ?? false
     }
 
     fileprivate func hasKeys(of other: FactRow, beside row: FactRow) -> Bool {

@@ -15,7 +15,10 @@ extension SystemWorld {
         }
     }
 
-    func isHandedOver() throws -> Bool { try leader?.store?.bodies().allSatisfy { $0.handed == nil } ?? false }
+    func isHandedOver() throws -> Bool {
+        guard let store = leader?.store else { return false }
+        return try store.bodies().allSatisfy { $0.handed == nil } && store.closingTerritories().isEmpty
+    }
 
     /// True if the centre has closed the seat of this node.
     func isClosed(_ host: TerritoryHost) -> Bool {
@@ -36,22 +39,24 @@ extension SystemWorld {
         for host in territories where host.place == place { host.isSuspect = true }
         if !successor.isEmpty { archive.heirs[territory, default: []].insert(successor) }
         say("\(territory) is to be \(kind == .retireBody ? "closed, for \(successor)" : "given another node")")
-        decide(kind == .retireBody ? .retired : .reseated, territory, successor: successor, at: leader)
+        decide(kind == .retireBody ? .closing : .reseated, territory, successor: successor, at: leader)
         // Sometimes the successor is closed as well, before it received any records.
         guard let next = Papers.territories.firstIndex(of: successor), dice.next(below: 3) == 0 else { return }
         agenda.add(.closing(next, dice), after: dice.next(in: 0...2_000_000))
     }
 
-    private func decide(_ verb: TerritoryAct.Verb, _ territory: String, successor: String, at host: CentreHost) {
+    private func decide(
+        _ verb: TerritoryAct.Verb, _ territory: String, successor: String, node: String = "", at host: CentreHost
+    ) {
         nextSeating += 1
         let words = Decision.Act(
             number: "\(nextSeating)", date: Day(year: 2026, month: 4, day: 1), basis: "2022", officer: "operator")
-        let act = TerritoryAct(verb: verb, territory: territory, successor: successor, act: words)
+        let act = TerritoryAct(verb: verb, territory: territory, successor: successor, name: node, act: words)
         give(.submit(Ticket(nextSeating), [.control(.territory(act))]), to: host)
     }
 
-    /// Hands over the records of closed bodies, and switches off their machines some time later. Entries that such a
-    /// machine had not sent are then lost.
+    /// Hands over the records of closed bodies, and ends the logs of nodes that have acknowledged the closure. Their
+    /// machines are switched off some time later. Operators then abandon the entries that such a machine had not sent.
     func tendBodies() throws {
         guard let leader, let store = leader.store else { return }
         for body in try store.bodies() where body.closedBy != nil {
@@ -64,6 +69,13 @@ extension SystemWorld {
                 reach(.closings)
                 host.isRetired = true
                 host.removeDisk()
+            }
+            for seat in try store.seats() where seat.territory == body.code && seat.isClosing {
+                if leader.role?.contacts[seat.author]?.acknowledgesClosure(of: seat) == true {
+                    decide(.drained, body.code, successor: "", node: String(seat.seat), at: leader)
+                } else if !active.contains(where: { $0.name == body.code }) {
+                    decide(.abandoned, body.code, successor: "", at: leader)
+                }
             }
             if body.handed != nil { decide(.handed, body.code, successor: body.successor, at: leader) }
         }

@@ -129,7 +129,7 @@ extension SystemWorld {
         let wall: UInt64
         switch input {
         case .received(_, .welcome(let welcome)): wall = welcome.wallMilliseconds
-        case .received(_, .keepAlive(let milliseconds, _, _)): wall = milliseconds
+        case .received(_, .keepAlive(let milliseconds, _, _, _)): wall = milliseconds
         default: return nil
         }
         return Int64(wall) - Int64(moment(0).wallMilliseconds)

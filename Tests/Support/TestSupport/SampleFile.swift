@@ -17,6 +17,8 @@ package struct SampleFile: CustomStringConvertible, Sendable {
     package var words: [String] = []
     /// Expected exit status of the command if no document is accepted or refused.
     package var emptyStatus: Int32 = 1
+    /// Value of `--skip` without which the command refuses the file.
+    package var skip: String?
 
     package static func named(_ file: String) -> SampleFile { SampleFile(file: file) }
 
@@ -125,6 +127,7 @@ package struct SampleFile: CustomStringConvertible, Sendable {
         SampleFile(file: "reported-twice-found.ndjson", kind: "auto", territory: "KZ-39"),
         // Two of its three rows are hidden.
         SampleFile(
-            file: "filtered-rows.xlsx", kind: "MS-1", territory: "KZ-39", read: ["person.surname": "Қуанышева"]),
+            file: "filtered-rows.xlsx", kind: "MS-1", territory: "KZ-39", read: ["person.surname": "Қуанышева"],
+            skip: "hidden-rows,hidden-columns"),
     ]
 }

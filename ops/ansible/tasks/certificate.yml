@@ -24,7 +24,9 @@
 
     - name: Name the refusal of a certificate
       ansible.builtin.fail:
-        msg: "{{ first_voter }} issued no certificate for {{ inventory_hostname }}: {{ issued.stderr }}"
+        msg: >-
+          {{ first_voter }} issued no certificate for {{ inventory_hostname }}: {{ issued.stderr }}
+          After setup, two operators run `esep cert issue` and put certificate and key into {{ node_files }}.pem.
       when: issued.rc != 0
 
     - name: Save the authority for the clients

@@ -79,6 +79,7 @@ extension CentreApply {
                 identity: opens ? id : try placing.identity(of: document, at: entry.at, in: entry.at.packed, by: author)
             ))
         if opens { try addHanded(document, accepted: accepted, anchor: entry.at.packed) }
+        if opens { try sharing.handOverLate(entry.at.packed, openedBy: author) }
         var findings: [Law.Finding] = []
         if !opens {
             findings.append(
@@ -226,7 +227,7 @@ extension CentreApply {
             try holds.noteCorrection(of: record, anchor: anchor)
         }
         if record.isOpened, previous.map({ !$0.isOpened || $0.isCancelled }) ?? true {
-            try holds.doubtSender(of: record, anchor: anchor, territory: territory)
+            try senderHolds.doubt(record, anchor: anchor, territory: territory)
         }
         let linked = LinkedCards(statements)
         for subject in subjects.values where subject > last {

@@ -312,6 +312,8 @@ package struct CentrePreparer: Sendable {
         if shown.values != written { record.numbers = written.all.filter { !shown.values[$0.field].contains($0) } }
         (record.legacyDay, record.fieldsOfUnknownOrder) = (earlier, shown.unordered)
         record.sendersConflicts = shown.sendersConflicts
+        record.hasHeldCancellation =
+            documents.count > 1 && !shown.isCancelled && !documents.cancellationRequests.isEmpty
         let isMigrated = earlier != nil && stepValues.isEmpty && law.nation.senders.isMigrated(documents.map(\.entry))
         func compared(_ values: Values) -> Values {
             let values = isMigrated ? values.replacing(by: kind.confirmedValues(ofMigrated: values)) : values

@@ -167,6 +167,8 @@ struct DescribedRecord: Sendable {
     var fieldsOfUnknownOrder: [FieldNumber] = []
     /// Fields in conflict between documents of the sender.
     var sendersConflicts: [FieldNumber] = []
+    /// True while an officer's cancellation waits for a supervisor.
+    var hasHeldCancellation = false
     var parties: [DescribedParty]
     /// Search terms of key fields and number plates. They lead to the record.
     var keys: [Token]

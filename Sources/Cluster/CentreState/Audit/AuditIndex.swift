@@ -76,6 +76,9 @@ struct AuditIndex: ApplyComponent {
             // The action continues with a card's number, and an auditor asks for the decisions about all cards.
             if HoldAct(access) != nil { terms.append(.action(String(line.action.prefix { $0 != " " }))) }
             if line.action == "record.transferred" || line.action.hasPrefix("territory.") { terms.append(.order) }
+            if line.at.author == .centre, AccessEntry.standingActions.contains(line.action) {
+                terms += access.subjects.map { .standing(action: line.action, subject: $0) }
+            }
             try indexBlocks(of: access, line)
         case .control, .document: terms.append(.order)
         case nil: terms += [.order, .unindexedNotes, .unindexedSearch]

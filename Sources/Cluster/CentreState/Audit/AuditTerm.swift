@@ -20,6 +20,8 @@ enum AuditTerm {
     case soughtNumber(String)
     /// Key of a search by name without a result.
     case soughtKey(PersonTie)
+    /// Subject of an entry of the centre about a standing.
+    case standing(action: String, subject: UInt64)
     /// Marks an entry whose encrypted terms are not indexed. Every search for such terms examines the entry.
     case unindexedNotes
     /// As `unindexedNotes`, for the entry's second block, which can be destroyed separately.
@@ -38,6 +40,7 @@ enum AuditTerm {
             case .reason(let term): "reason " + term
             case .soughtNumber(let number): "number " + number
             case .soughtKey(let tie): "key \(tie.high) \(tie.low)"
+            case .standing(let action, let subject): "\(action) \(subject)"
             case .unindexedNotes: "unindexed notes"
             case .unindexedSearch: "unindexed search"
             }

@@ -8,8 +8,9 @@ package import Vault
 
 /// Facts of all cards in pages, for a database outside the centre.
 ///
-/// A page is a fixed range of log addresses, so it changes only with its own cards and their persons. It lacks cards
-/// about persons whose data are blocked or destroyed, also new ones that no act hides yet (`RestrictionPropagation`).
+/// A page is a fixed range of log addresses, so it changes only with its own cards, their persons and the cases of its
+/// offences. It lacks cards about persons whose data are blocked or destroyed, also new ones that no act hides yet
+/// (`RestrictionPropagation`).
 package struct CentreFacts {
     let store: CentreStore
 
@@ -31,7 +32,19 @@ package struct CentreFacts {
         package var facts: [FactValue]
         /// Offset of the record in its page, which never changes.
         package var line = 0
+        /// States of an offence, the earliest first; empty for other kinds.
+        package var spans: [Span] = []
     }
+
+    /// Days on which an offence has equal `spanFacts`, by the cards that are entered up to each of them.
+    package struct Span: Equatable, Sendable {
+        package var from: Day
+        /// Last day; nil for the present state.
+        package var until: Day?
+        package var facts: [FactValue]
+    }
+
+    package static let spanFacts: [OffenceFact] = [.state, .removal, .office, .firstOffice, .point, .article]
 
     /// Fact tables, ascending by card kind.
     package var tables: [FactTable] { store.tables.values.sorted { $0.kind < $1.kind } }
@@ -66,12 +79,12 @@ package struct CentreFacts {
     /// Returns the cards of a page by kind, in the order of the log. A kind without cards is left out.
     package func cards(on page: Int64) throws(StorageError) -> [String: [Card]] {
         guard let addresses = Self.addresses(of: page) else { return [:] }
-        return try store.file.read { connection in
+        return try read([addresses]) { spans, connection in
             let persons = try store.persons(connection)
             let closed = try RestrictedCards(store: store, connection)
             var cards: [String: [Card]] = [:]
             for table in tables {
-                let found = try self.cards(in: table, at: addresses, persons, closed)
+                let found = try self.cards(in: table, at: addresses, spans, persons, closed)
                 if !found.isEmpty { cards[table.kind] = found }
             }
             return cards
@@ -81,17 +94,18 @@ package struct CentreFacts {
     /// Returns the cards on these ascending lines of a page, by kind.
     package func cards(on page: Int64, lines: [ClosedRange<Int>]) throws(StorageError) -> [String: [Card]] {
         guard let first = Self.addresses(of: page)?.lowerBound else { return [:] }
-        return try store.file.read { connection in
+        let ranges = lines.map { (first + Int64($0.lowerBound))...(first + Int64($0.upperBound)) }
+        return try read(ranges) { spans, connection in
             let persons = try store.persons(connection)
             let closed = try RestrictedCards(store: store, connection)
             let tables = store.tables
             var cards: [String: [Card]] = [:]
-            for range in lines {
-                let (low, high) = (first + Int64(range.lowerBound), first + Int64(range.upperBound))
+            for range in ranges {
+                let (low, high) = (range.lowerBound, range.upperBound)
                 let kinds = "SELECT DISTINCT kind FROM record WHERE at BETWEEN ? AND ?"
                 let used: [FactTable] = try connection.rows(kinds, low, high) { tables[$0.text(0)] }
                 for table in used {
-                    let found = try self.cards(in: table, at: low...high, persons, closed)
+                    let found = try self.cards(in: table, at: range, spans, persons, closed)
                     if !found.isEmpty { cards[table.kind, default: []] += found }
                 }
             }
@@ -106,8 +120,16 @@ package struct CentreFacts {
         return first...(first + (1 << pageBits) - 1)
     }
 
+    private func read(
+        _ ranges: [ClosedRange<Int64>], _ body: ([Int64: [Span]], Connection) throws -> [String: [Card]]
+    ) throws(StorageError) -> [String: [Card]] {
+        if let offences = OffenceFeed(store) { return try offences.read(ranges, body) }
+        return try store.file.read { try body([:], $0) }
+    }
+
     private func cards(
-        in table: FactTable, at addresses: ClosedRange<Int64>, _ persons: PersonNumbers, _ closed: RestrictedCards
+        in table: FactTable, at addresses: ClosedRange<Int64>, _ spans: [Int64: [Span]],
+        _ persons: PersonNumbers, _ closed: RestrictedCards
     ) throws -> [Card] {
         let columns = table.slots.map { "subject_\($0)" } + table.columns.map(\.quotedName)
         let rows = try persons.connection.statement(
@@ -129,6 +151,7 @@ package struct CentreFacts {
                 name: rows.text(2), day: Day(Int32(clamping: rows.integer(3))), territory: rows.text(4),
                 sender: rows.text(5), isLate: rows.integer(6) != 0, persons: [], facts: [])
             card.line = Int(rows.integer(7)) & Self.lastLine
+            card.spans = spans[rows.integer(7)] ?? []
             var column: Int32 = 8
             for _ in table.slots {
                 let subject = rows.optionalInteger(column).map { SubjectNumber(UInt64($0)) }

@@ -1,3 +1,5 @@
+import Reports
+
 /// Column of a fact table in memory: the code of each row's value, in one, two or four bytes.
 final class CodeColumn {
     /// Read access for loops, without counted references. It is valid until the column changes.
@@ -42,6 +44,16 @@ final class CodeColumn {
     var bytes: Int { storage.count }
 
     var codes: Codes { Codes(UnsafeRawBufferPointer(storage), shift: shift) }
+
+    /// The codes, for `Reports`. They are valid until the column changes.
+    var packed: PackedCodes { PackedCodes(storage.baseAddress, width: 1 << shift) }
+
+    /// Makes room for all values in this number of rows, and returns the codes for writing.
+    func packed(rows: Int) -> PackedCodes {
+        while shift < Self.shift(for: values.count - 1) { widen() }
+        reserve(rows)
+        return packed
+    }
 
     /// Makes room for this number of rows. New rows are empty.
     func reserve(_ rows: Int) {

@@ -80,7 +80,8 @@ extension CentreStore {
         let frontiers = watched.map { seat in
             var frontier = CountPosition.Frontier(
                 territory: seat.territory, author: seat.author, last: seat.frontier,
-                isClosed: closed.contains(seat.territory), isRestoring: restored.contains(seat.author))
+                isClosed: closed.contains(seat.territory) && !seat.isInUse,
+                isRestoring: restored.contains(seat.author))
             if watched.count(where: { $0.territory == seat.territory }) > 1 { frontier.node = seat.name }
             return frontier
         }

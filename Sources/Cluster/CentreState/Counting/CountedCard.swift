@@ -76,7 +76,12 @@ package final class CountedCard: CardFacts, Sendable {
             else { return nil }
             if !unjudged.isEmpty {
                 let judged = merge(own.filter { !unjudged.contains($0.at) }, []).map { preparer.doubts(about: $0) }
-                let expected = Self.expected(findings, judged: judged ?? [], now: preparer.doubts(about: record))
+                var now = preparer.doubts(about: record)
+                let isNew = own.allSatisfy { unjudged.contains($0.at) }
+                if isNew, let hold = preparer.law.nation.senderHold(of: record.sender, on: record.kind) {
+                    now.append(hold)
+                }
+                let expected = Self.expected(findings, judged: judged ?? [], now: now)
                 if expected != findings { record = merge(own, expected) ?? record }
             }
             return CountedCard(record, territory: preparer.law.region(of: record, openedBy: territory))

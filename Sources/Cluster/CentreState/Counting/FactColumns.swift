@@ -1,5 +1,6 @@
 import Consensus
 import Dispatch
+import Law
 import Storage
 
 #if canImport(Glibc)
@@ -25,6 +26,8 @@ final class FactColumns {
     /// Columns by the name of their table.
     private(set) var tables: [String: TableColumns] = [:]
     private(set) var persons: PersonCodes?
+    /// Derived columns. Each edition has rules of its own.
+    private(set) var offences: [OffenceRules: OffenceColumns] = [:]
     /// Codes of all columns that are keys of joins.
     private var keys: [ValueCodes.Form: ValueCodes] = [:]
     private var counts = 0
@@ -37,7 +40,8 @@ final class FactColumns {
         for column in tables.values.flatMap(\.columns.values) {
             values[ObjectIdentifier(column.values)] = column.values.bytes
         }
-        return values.values.reduce(persons?.bytes ?? 0, +) + tables.values.reduce(0) { $0 + $1.bytes }
+        let derived = offences.values.reduce(0) { $0 + $1.bytes }
+        return values.values.reduce(persons?.bytes ?? 0, +) + tables.values.reduce(derived) { $0 + $1.bytes }
     }
 
     /// Takes the changes up to the snapshot of a connection. Rows are read again only when a count needs their table.
@@ -78,6 +82,27 @@ final class FactColumns {
         }
     }
 
+    /// Derives columns from those of the last `prepare`.
+    func derive(_ derived: [OffenceColumn], tables: [String: FactTable]) {
+        for (rules, own) in Dictionary(grouping: derived, by: \.rules) {
+            let columns = offences[rules] ?? OffenceColumns(by: rules)
+            offences[rules] = columns
+            columns.prepare(own, from: LoadedOffences(loaded: self, tables: tables), count: counts)
+        }
+        // An amendment of the law makes new rules, and no count asks for the former ones again.
+        while offences.count > Self.offenceRulesKept, dropOffences(usedBefore: counts) {}
+    }
+
+    private static let offenceRulesKept = 3
+
+    /// Drops the least recently used derived columns. Returns false if all have been used since a count.
+    private func dropOffences(usedBefore count: Int) -> Bool {
+        guard let oldest = offences.min(by: { $0.value.lastUse < $1.value.lastUse }), oldest.value.lastUse < count
+        else { return false }
+        offences[oldest.key] = nil
+        return true
+    }
+
     private func load(
         _ new: [FactCell: CodeColumn], of table: FactTable, into loaded: TableColumns, _ source: FactSource,
         _ connection: Connection
@@ -111,7 +136,10 @@ final class FactColumns {
     func shrink(usedBefore count: Int = .max) {
         while bytes > budget {
             let all = tables.flatMap { name, table in table.columns.map { (name: name, cell: $0, use: $1.lastUse) } }
-            guard let oldest = all.min(by: { $0.use < $1.use }), oldest.use < count else { return }
+            let oldest = all.min { $0.use < $1.use }
+            // Deriving a column again is faster than loading one.
+            if dropOffences(usedBefore: min(count, oldest.map { $0.use + 1 } ?? count)) { continue }
+            guard let oldest, oldest.use < count else { return }
             tables[oldest.name]?.columns[oldest.cell] = nil
             tables = tables.filter { !$0.value.columns.isEmpty }
             dropUnusedCodes()
@@ -121,7 +149,7 @@ final class FactColumns {
     /// - Parameter isLoss: false after a read error, which another preload would only repeat.
     func dropAll(isLoss: Bool = false) {
         if isLoss { progress.losses += 1 }
-        tables = [:]
+        (tables, offences) = ([:], [:])
         dropUnusedCodes()
     }
 
@@ -158,18 +186,36 @@ final class LiveFactColumns: @unchecked Sendable {
     func read<Result>(
         _ store: CentreStore, _ body: (FactCount, Connection) throws -> Result
     ) throws(StorageError) -> Result {
+        try read(store, body, then: { result, _ in result })
+    }
+
+    /// Runs `rest` after `body` on the same snapshot. Other counts do not wait for it, so it must use no column.
+    func read<Part, Result>(
+        _ store: CentreStore, _ body: (FactCount, Connection) throws -> Part,
+        then rest: (Part, Connection) throws -> Result
+    ) throws(StorageError) -> Result {
         // The snapshot begins inside the lock, so it is never older than the columns.
         lock.wait()
-        defer { lock.signal() }
+        var isLocked = true
+        defer { if isLocked { lock.signal() } }
         return try store.file.read { connection in
-            defer { columns.shrink() }
-            // Otherwise clients with a short timeout would keep a large column from ever being loaded.
-            return try ReadInterruption.suspended {
-                try follow(store.pendingNotes, connection)
-                var source = FactSource.present
-                source.savedBy = store
-                return try body(FactCount(columns, of: store.tables, from: source, connection), connection)
-            }
+            let part = try run(body, on: store, connection)
+            isLocked = false
+            lock.signal()
+            return try rest(part, connection)
+        }
+    }
+
+    private func run<Result>(
+        _ body: (FactCount, Connection) throws -> Result, on store: CentreStore, _ connection: Connection
+    ) throws -> Result {
+        defer { columns.shrink() }
+        // Otherwise clients with a short timeout would keep a large column from ever being loaded.
+        return try ReadInterruption.suspended {
+            try follow(store.pendingNotes, connection)
+            var source = FactSource.present
+            source.savedBy = store
+            return try body(FactCount(columns, of: store.tables, from: source, connection), connection)
         }
     }
 

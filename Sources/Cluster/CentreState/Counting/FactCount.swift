@@ -45,8 +45,8 @@ extension CentreStore {
 
 /// Answers plans from the columns of one snapshot. It must not leave the closure that receives it.
 struct FactCount {
-    private let columns: FactColumns
-    private let tables: [String: FactTable]
+    let columns: FactColumns
+    let tables: [String: FactTable]
     private let source: FactSource
     private let connection: Connection
 
@@ -76,7 +76,7 @@ struct FactCount {
             let kind = batch.filters[0].kind
             for (measure, uses) in Dictionary(grouping: batch.uses, by: { plans[$0.plan].measure }) {
                 let layouts = Dictionary(grouping: uses) {
-                    Layout(groups: plans[$0.plan].groups, rowsMost: plans[$0.plan].rowsMost)
+                    Layout(groups: plans[$0.plan].resolvedGroups, rowsMost: plans[$0.plan].rowsMost)
                 }
                 let requests = layouts.map { layout, uses in
                     GroupTally.Request(
@@ -142,8 +142,8 @@ struct FactCount {
         }
     }
 
-    /// Returns the columns that plans read, by kind.
-    func cells(of plans: [CountPlan]) -> [String: Set<FactCell>] { cells(of: batches(of: plans), plans) }
+    /// Returns the stored columns that plans read, by kind.
+    func cells(of plans: [CountPlan]) -> [String: Set<FactCell>] { stored(cells(of: batches(of: plans), plans)) }
 
     private func cells(of batches: [Batch], _ plans: [CountPlan]) -> [String: Set<FactCell>] {
         var cells: [String: Set<FactCell>] = [:]
@@ -157,12 +157,13 @@ struct FactCount {
     func load(_ cells: [String: Set<FactCell>]) throws {
         do {
             try columns.prepare(
-                cells.compactMap { kind, cells in tables[kind].map { ($0, cells) } }, source, connection)
+                stored(cells).compactMap { kind, cells in tables[kind].map { ($0, cells) } }, source, connection)
         } catch {
             // Some columns of a table can have rows that others lack.
             columns.dropAll()
             throw error
         }
+        columns.derive(cells.values.joined().compactMap(\.offence), tables: tables)
     }
 
     /// Reads the changed rows of all loaded tables.
@@ -267,7 +268,7 @@ struct FactCount {
 extension CountPlan {
     /// Adds the columns that the measure and the groups read, by kind.
     fileprivate func addCells(to cells: inout [String: Set<FactCell>]) {
-        cells[kind, default: []].formUnion(groups.map(\.cell))
+        cells[kind, default: []].formUnion(resolvedGroups.map(\.cell))
         switch measure {
         case .rows: break
         case .sum(let column): cells[kind, default: []].insert(column.cell)

@@ -10,6 +10,8 @@ struct FactSource {
     var position: Int64?
     /// Store whose `ColumnFiles` can hold these rows; nil to read only the tables.
     var savedBy: CentreStore?
+    /// Ascending anchors of the only present rows to read, by kind; nil to read all of `rows`.
+    var records: [String: [Int64]]?
 
     static var present: FactSource { FactSource(rows: \.name, subjects: "subject") }
 

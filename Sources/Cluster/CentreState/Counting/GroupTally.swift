@@ -197,7 +197,7 @@ struct GroupTally {
 }
 
 extension ValueCodes {
-    fileprivate subscript(code: Int) -> FactValue {
+    subscript(code: Int) -> FactValue {
         code == 0 ? .absent : form == .integer ? .integer(integers[code]) : .text(text(of: code))
     }
 }

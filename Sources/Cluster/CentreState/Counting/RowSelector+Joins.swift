@@ -43,7 +43,7 @@ extension RowSelector {
             return
         }
         let latest = latestDays(of: pairing, joins)
-        let days = later.own.map { values(of: .column($0), in: own, of: kind) }
+        let days = later.ownDay.map { values(of: $0, in: own, of: kind) }
         for place in 0..<own.count {
             let day = days?[place] ?? Self.absent
             if days != nil, day == Self.absent { continue }

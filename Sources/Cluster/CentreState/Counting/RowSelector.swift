@@ -37,6 +37,7 @@ final class RowSelector {
     /// Returns a column that `FactColumns.prepare` has loaded, with persons in place of subjects.
     func column(_ cell: FactCell, of kind: String) -> CodeColumn {
         guard let name = tables[kind]?.name else { return CodeColumn(ValueCodes(cell.form)) }
+        if let derived = cell.offence, let column = loaded.offences[derived.rules]?[derived] { return column }
         guard let table = loaded.tables[name], let column = table.columns[cell] else {
             preconditionFailure("column \(cell) of \(kind) was not prepared")
         }

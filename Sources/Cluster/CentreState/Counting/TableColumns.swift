@@ -29,6 +29,9 @@ struct FactCell: Hashable {
 
     var isSubject: Bool { if case .subject = source { true } else { false } }
 
+    /// Non-nil for a derived column, which is in `OffenceColumns` and in no table or file.
+    var offence: OffenceColumn? { if case .column(let column) = source { column.offence } else { nil } }
+
     /// Returns the SQL for the value. Without the table's alias, SQLite would take an unknown name for a text.
     func expression(in table: FactTable) -> String {
         switch source {
@@ -70,7 +73,19 @@ final class TableColumns {
     private var sorted = 0
     private var later: [Int64: UInt32] = [:]
 
+    /// Number of times that changed rows were read again.
+    private var refreshes = 0
+
     init(number: Int) { self.number = number }
+
+    /// A value that differs whenever the rows do.
+    struct Revision: Equatable {
+        var number: Int
+        var refreshes: Int
+        var rows: Int
+    }
+
+    var revision: Revision { Revision(number: number, refreshes: refreshes, rows: records.count) }
 
     /// Above this number of changed rows, reading a table once takes less time than a search for each of them.
     static func staleLimit(rows: Int) -> Int { max(4_096, rows / 4) }
@@ -83,6 +98,10 @@ final class TableColumns {
     /// Reads further columns for all rows, in one pass over the table.
     func load(_ new: [FactCell: CodeColumn], of table: FactTable, _ source: FactSource, _ connection: Connection) throws
     {
+        if let chosen = source.records {
+            try read(chosen[table.kind] ?? [], into: new, table, connection)
+            return add(new)
+        }
         let (list, loaded) = Self.selection(of: new, in: table)
         let rows = try source.statement(
             "SELECT \(list) FROM \(source.rows(table)) AS fact ORDER BY fact.record", connection)
@@ -129,6 +148,7 @@ final class TableColumns {
     /// Reads the stale rows again.
     func refresh(_ table: FactTable, _ connection: Connection) throws {
         guard !stale.isEmpty else { return }
+        refreshes += 1
         try read(stale.sorted(), into: columns, table, connection)
         stale = []
     }

@@ -50,9 +50,13 @@ enum DeferredWork: String {
     case recordTerms = "record terms"
     /// Validate the corrected records from this address on.
     case corrected
+    /// Hold or release the cards of the senders in `path`, those of the first one from this address on (`SenderHolds`).
+    case senders
 
     /// Work whose `record` is a position in a walk over a table, and not the record that the work is about.
-    static let walks: [DeferredWork] = [.persons, .answers, .divided, .acts, .records, .findings, .packing, .corrected]
+    static let walks: [DeferredWork] = [
+        .persons, .answers, .divided, .acts, .records, .findings, .packing, .corrected, .senders,
+    ]
 
     static let day = Day(0)
     /// Tasks done with one proposal.
@@ -126,6 +130,7 @@ struct DeferredTasks: ApplyComponent {
             case .audit: try AuditIndex(apply: apply).backfill()
             case .recordTerms: try RecordTermIndex(apply: apply).backfill()
             case .corrected: try apply.judge.validateCorrected(from: key.anchor)
+            case .senders: try apply.senderHolds.review(key.path, from: key.anchor)
             case .places: try AccountTerritoryIndex(apply: apply).backfill(after: key.path)
             case nil: throw StorageError.damaged(file: connection.file, what: "a deferred task \(key.code)")
             }

@@ -76,11 +76,14 @@ private struct DerivationStatus {
         return progress
     }
 
-    func percentOfChanges() throws -> UInt64? {
-        let judging = Set([DeferredWork.findings, .staleFindings].map(\.rawValue))
-        return try percent()
-            ?? (connection.holds("SELECT 1 FROM due WHERE \(Self.tasks) \(judging.sqlList)") ? 99 : nil)
+    private func isJudging() throws -> Bool {
+        let judging = Set([DeferredWork.findings, .staleFindings, .senders].map(\.rawValue))
+        return try connection.holds("SELECT 1 FROM due WHERE \(Self.tasks) \(judging.sqlList)")
     }
+
+    func percentOfChanges() throws -> UInt64? { try percent() ?? (isJudging() ? 99 : nil) }
+
+    func isRecomputing() throws -> Bool { try isSet(InPlaceDerivation.Counter.isRunning) || isWalking() || isJudging() }
 
     /// A walk takes the records in the order of their addresses, so the next one shows the progress without a count.
     /// If the persons are derived, too, they are the first half.
@@ -132,6 +135,20 @@ extension CentreStore {
     /// Returns the same, but has a value until all records are judged, too. A finding can still hold a card until then.
     package func percentOfChanges() throws(StorageError) -> UInt64? {
         try file.read { try DerivationStatus(store: self, connection: $0).percentOfChanges() }
+    }
+
+    /// True while stored cards are derived or judged by other rules, or a sender's cards are held or released. The
+    /// deferred accounts of single new cards do not count, because a busy centre nearly always has some.
+    package func isRecomputing() throws(StorageError) -> Bool {
+        try file.read { try DerivationStatus(store: self, connection: $0).isRecomputing() }
+    }
+
+    /// Returns the number of steps in which any derivation has opened records. It only grows.
+    package func derivationSteps() throws(StorageError) -> Int64 {
+        try file.read { connection in
+            var counters = CentreCounters(connection: connection)
+            return try counters.value(CentreCounters.derived) + counters.value(SenderHolds.steps)
+        }
     }
 
     /// True while a search entry can be missing, or belong to another person. `derivedPercent` then has a value.

@@ -15,8 +15,9 @@ struct ChangedCards {
     private var found: [String: [Int64]] = [:]
     /// Found cards with the least anchors, and the names of their figures.
     private var listed: [Int64: (table: FactTable, figures: [String])] = [:]
-    /// Anchors of the cards that count for the asked territory then or today, by kind.
-    private var ofTerritory: [String: [Int64]] = [:]
+    /// Anchors of the cards that count for the asked territory then or today, by kind and by the column of the
+    /// territory.
+    private var ofTerritory: [String: [FactColumn: [Int64]]] = [:]
 
     init(for question: PastCountQuestion, since past: PastFacts, tables: [String: FactTable], _ connection: Connection)
     {
@@ -29,11 +30,7 @@ struct ChangedCards {
     var total: Int { found.values.reduce(0) { $0 + $1.count } }
 
     /// Adds the cards of a figure.
-    ///
-    /// - Parameter records: returns the anchors of the cards that a plan counts then and today, ascending.
-    mutating func add(
-        _ figure: PastCountQuestion.Figure, records: (CountPlan) throws -> (then: [Int64], now: [Int64])
-    ) throws {
+    mutating func add(_ figure: PastCountQuestion.Figure, then earlier: FactCount, now present: FactCount) throws {
         // The plans of all breakdowns count the same cards.
         let selections = Dictionary(grouping: figure.plans) { plan in
             var plan = plan
@@ -42,10 +39,19 @@ struct ChangedCards {
         }
         for (plan, plans) in selections {
             guard let table = tables[plan.kind] else { continue }
-            let (then, now) = try records(plan)
-            let altered = try altered(in: table, groups: Set(plans.flatMap(\.groups)), measure: plan.measure)
+            let (then, now) = (try earlier.records([plan])[0], try present.records([plan])[0])
+            let groups = Set(plans.flatMap(\.resolvedGroups))
+            var derived = groups.compactMap(\.factColumn)
+            if case .distinctValues(let column) = plan.measure { derived.append(column) }
+            derived.removeAll { $0.offence == nil }
+            let altered = Self.merge(
+                try altered(in: table, groups: groups, measure: plan.measure),
+                try present.records(of: plan.kind, differingIn: derived, from: earlier)
+            ) { $0 || $1 }
             var cards = Self.merge(Self.merge(then, now, !=), Self.merge(now, altered) { $0 && $1 }) { $0 || $1 }
-            if let own = try cardsOfTerritory(in: table) { cards = Self.merge(cards, own) { $0 && $1 } }
+            if let own = try cardsOfTerritory(by: plan.territory, in: table, earlier, present) {
+                cards = Self.merge(cards, own) { $0 && $1 }
+            }
             found[table.kind] = Self.merge(found[table.kind] ?? [], cards) { $0 || $1 }
             for anchor in cards.prefix(question.limit) where listed[anchor]?.figures.last != figure.name {
                 listed[anchor, default: (table, [])].figures.append(figure.name)
@@ -73,20 +79,20 @@ struct ChangedCards {
         return try connection.rows(all, past.number) { $0.integer(0) }
     }
 
-    private mutating func cardsOfTerritory(in table: FactTable) throws -> [Int64]? {
+    private mutating func cardsOfTerritory(
+        by column: FactColumn, in table: FactTable, _ then: FactCount, _ now: FactCount
+    ) throws -> [Int64]? {
         guard let territory = question.territory else { return nil }
-        if let known = ofTerritory[table.kind] { return known }
-        let cards = try connection.rows(
-            """
-            SELECT record FROM \(table.name) WHERE territory = ?2
-            UNION SELECT record FROM \(past.rows(of: table)) WHERE territory = ?2 ORDER BY record
-            """, past.number, territory
-        ) { $0.integer(0) }
-        ofTerritory[table.kind] = cards
+        if let known = ofTerritory[table.kind]?[column] { return known }
+        let plan = CountPlan(
+            kind: table.kind, test: .isOneOf(column, [.text(territory)]), accounted: nil, joins: [], measure: .rows,
+            groups: [])
+        let cards = Self.merge(try then.records([plan])[0], try now.records([plan])[0]) { $0 || $1 }
+        ofTerritory[table.kind, default: [:]][column] = cards
         return cards
     }
 
-    /// Returns the cards that have another value in a column by which plans group or measure them.
+    /// Returns the cards that have another value in a stored column by which plans group or measure them.
     private func altered(
         in table: FactTable, groups: Set<CountPlan.Group>, measure: CountPlan.Measure
     ) throws -> [Int64] {
@@ -94,7 +100,8 @@ struct ChangedCards {
         var (selects, tests): ([String], [String]) = ([], [])
         switch measure {
         case .rows, .shortfall: break
-        case .sum(let column), .distinctValues(let column): columns.append(column.quotedName)
+        case .sum(let column), .distinctValues(let column):
+            if column.offence == nil { columns.append(column.quotedName) }
         case .distinctSubjects(let slot):
             guard table.slots.contains(slot) else { break }
             tests.append(Self.hasOtherPerson(in: slot, then: "own"))
@@ -207,9 +214,14 @@ extension CountPlan.Group {
         switch self {
         case .territory: "territory"
         case .sender: "sender"
-        case .kind: nil
-        case .column(let column), .elements(let column), .buckets(let column, _), .pairs(let column, _):
-            column.quotedName
+        default: factColumn.flatMap { $0.offence == nil ? $0.quotedName : nil }
+        }
+    }
+
+    fileprivate var factColumn: FactColumn? {
+        switch self {
+        case .territory, .sender, .kind: nil
+        case .column(let column), .elements(let column), .buckets(let column, _), .pairs(let column, _): column
         }
     }
 }

@@ -42,6 +42,12 @@ package struct FeedHistory {
             }
             return records.count <= limit ? records.sorted() : nil
         }
+
+        /// True if a record has arrived or changed after this point.
+        func precedesChange(of anchor: Int64, _ connection: Connection) throws -> Bool {
+            if anchor > frontiers[LogAddress(packed: anchor).author] ?? 0 { return true }
+            return try connection.holds("SELECT 1 FROM feed_change WHERE record = ? AND idx > ?", anchor, index)
+        }
     }
 
     static let stampBytes = 32
@@ -77,15 +83,20 @@ package struct FeedHistory {
 
     /// Returns the changed pages, ascending. Returns nil if the stamp is invalid or the list is too long.
     package func pages(changedSince stamp: String) throws(StorageError) -> [Int64]? {
-        try store.file.read { connection -> [Int64]? in
-            guard let since = try point(of: stamp, connection) else { return nil }
+        guard let since = try store.file.read({ try point(of: stamp, $0) }) else { return nil }
+        var offences: [Int64] = []
+        if let feed = OffenceFeed(store) {
+            guard let changed = try feed.changed(since: since) else { return nil }
+            offences = changed
+        }
+        return try store.file.read { connection -> [Int64]? in
             let changed: [Int64] = try connection.rows(
                 """
                 SELECT DISTINCT iif(record < 0, -record, record >> \(CentreFacts.pageBits))
                 FROM feed_change INDEXED BY feed_change_of_index WHERE idx > ? LIMIT ?
                 """, since.index, Int64(Self.pageLimit + 1)
             ) { $0.integer(0) }
-            var pages = Set(changed)
+            var pages = Set(changed).union(offences.lazy.map { $0 >> CentreFacts.pageBits })
             for (author, last) in present.frontiers {
                 var covered = since.frontiers[author] ?? LogAddress(author: author, index: 0).packed
                 while pages.count <= Self.pageLimit, let at = try firstRecord(after: covered, upTo: last, connection) {
@@ -99,18 +110,29 @@ package struct FeedHistory {
 
     /// - Parameter stamp: stamp with which the database stores the page; nil if it lacks the page.
     package func change(of page: Int64, since stamp: String?) throws(StorageError) -> Change {
-        guard let stamp, let addresses = CentreFacts.addresses(of: page) else { return .everything }
+        guard let stamp, let addresses = CentreFacts.addresses(of: page),
+            let since = try store.file.read({ try point(of: stamp, $0) })
+        else { return .everything }
         let (first, last) = (addresses.lowerBound, addresses.upperBound)
+        // Each read sees all changes up to `present`, and the next feed finds the later ones.
+        var offences: [Int64] = []
+        if let feed = OffenceFeed(store) {
+            guard let changed = try feed.changed(at: addresses, since: since) else { return .everything }
+            offences = changed
+        }
         return try store.file.read { connection -> Change in
-            guard let since = try point(of: stamp, connection),
-                try !connection.holds("SELECT 1 FROM feed_change WHERE record = ? AND idx > ?", -page, since.index)
+            guard try !connection.holds("SELECT 1 FROM feed_change WHERE record = ? AND idx > ?", -page, since.index)
             else { return .everything }
             let covered = max(first - 1, since.frontiers[LogAddress(packed: first).author] ?? 0)
             let firstNew = try firstRecord(after: covered, upTo: last, connection)
-            var lines: [ClosedRange<Int>] = try connection.rows(
-                "SELECT record - ?1 FROM feed_change WHERE record BETWEEN ?1 AND ?2 AND +idx > ?3 ORDER BY record",
-                first, firstNew.map { $0 - 1 } ?? last, since.index
-            ) { Int($0.integer(0))...Int($0.integer(0)) }
+            let changed: [Int64] = try connection.rows(
+                "SELECT record FROM feed_change WHERE record BETWEEN ? AND ? AND +idx > ?", first, last, since.index
+            ) { $0.integer(0) }
+            let old = Set(changed + offences).filter { $0 < firstNew ?? .max }.sorted()
+            var lines = old.map { anchor -> ClosedRange<Int> in
+                let line = Int(anchor - first)
+                return line...line
+            }
             if let firstNew { lines.append(Int(firstNew - first)...CentreFacts.lastLine) }
             if lines.count > Self.lineLimit { return .everything }
             return lines.isEmpty ? .nothing : .lines(lines)

@@ -117,10 +117,11 @@ extension CentreStore {
             })
         var cards = ChangedCards(for: question, since: past, tables: tables, connection)
         for figure in question.figures where figure.plans.contains(where: changed.contains) {
-            try cards.add(figure) { (try then.records([$0])[0], try now.records([$0])[0]) }
+            try cards.add(figure, then: then, now: now)
         }
         let destructions = try connection.row(
-            "SELECT COUNT(*) FROM (SELECT 1 FROM erased_key GROUP BY matter HAVING max(idx) > ?)", past.number
+            "SELECT COUNT(*) FROM (SELECT 1 FROM erased_key WHERE matter > 0 GROUP BY matter HAVING max(idx) > ?)",
+            past.number
         ) { Int($0.integer(0)) }
         return PastCount(
             position: try position(connection, at: past), answers: answers, presentPosition: try position(connection),

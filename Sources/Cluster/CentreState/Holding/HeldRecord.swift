@@ -1,6 +1,7 @@
 import Accounts
 import Law
 import Records
+import StoreBase
 import Vault
 
 /// The source of the holds with which a record is merged.
@@ -16,6 +17,7 @@ extension DescribedRecord {
         judgingEdition.hold(
             code: finding.code, path: finding.path, other: finding.other, in: version ?? written,
             of: judgingEdition.kind(kind.code) ?? kind, received: received)
+            ?? Hold(senderCode: finding.code, on: kind)
     }
 
     /// Names of the records on which the card has no effect, because its reference is held.

@@ -3,6 +3,7 @@ import Law
 import Records
 import Roles
 import Storage
+import StoreBase
 
 /// Applies a supervisor's decisions about held cards.
 struct HoldActs: ApplyComponent {
@@ -66,8 +67,8 @@ struct HoldActs: ApplyComponent {
             .run(stored.anchor, HoldRow.State.open.rawValue)
         try apply.inheritedCards.exclude(stored.anchor)
         try apply.judge.judgeHoldingTests(of: record, anchor: stored.anchor)
-        if stored.holds.contains(where: { $0.finding.code == HoldWork.twinSenderCode }) {
-            try apply.holds.doubtSender(of: record, anchor: stored.anchor, territory: stored.territory)
+        if stored.holds.contains(where: { Hold.senderCodes.contains($0.finding.code) }) {
+            try apply.senderHolds.doubt(record, anchor: stored.anchor, territory: stored.territory)
         }
         if let changed = try apply.holds.update(record, stored) {
             try apply.holds.derive(changed, stored, previous: record)

@@ -1,5 +1,6 @@
 import Accounts
 import Law
+import StoreBase
 
 /// The rules whose open findings hold something of a card, across all editions.
 struct HoldingRules: Sendable {
@@ -20,7 +21,7 @@ struct HoldingRules: Sendable {
 
     init(_ catalogue: Catalogue) {
         let tests = catalogue.editions.flatMap(\.nationalTests).filter(\.holdsAnything)
-        codes = Set(catalogue.editions.flatMap(\.holdingCodes))
+        codes = Set(catalogue.editions.flatMap(\.holdingCodes)).union(Hold.senderCodes)
         caseTests = tests.filter { !$0.caseLinks.isEmpty }
         caseLinks = caseTests.flatMap(\.caseLinks).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
         subjectTests = tests.reduce(into: [:]) { tests, test in

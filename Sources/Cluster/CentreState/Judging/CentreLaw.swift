@@ -11,7 +11,7 @@ struct CentreLaw: Sendable {
     /// Rules by which the centre tells who is who.
     var persons: PersonLinkingState
     let catalogue: Catalogue
-    /// States that mean a conviction in force, by account type.
+    /// States in which a conviction can be in force, by account type.
     let convictedStates: [String: Set<String>]
     private(set) var rules: AccountRules
     private(set) var tables: [String: FactTable]

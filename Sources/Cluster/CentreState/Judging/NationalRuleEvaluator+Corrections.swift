@@ -1,6 +1,7 @@
 import Law
 import Records
 import Storage
+import StoreBase
 
 /// Findings about records that corrections have made invalid. Intake refuses such a correction, but two concurrent ones
 /// can each be valid.
@@ -29,6 +30,11 @@ extension NationalRuleEvaluator {
         guard !record.isCancelled else { return [] }
         return findings(Self.unknownOrderCode, record.fieldsOfUnknownOrder)
             + findings(Self.sendersConflictCode, record.sendersConflicts)
+    }
+
+    func heldCancellation(of record: DescribedRecord) -> [Law.Finding] {
+        guard record.hasHeldCancellation, let field = record.kind.field(role: .act) else { return [] }
+        return [Law.Finding(code: HeldCancellation.code, severity: .warning, path: field.path)]
     }
 
     /// Stores and reports the findings about a stored record that are not open yet.

@@ -98,7 +98,7 @@ struct NationalRuleEvaluator: ApplyComponent {
         if let previous { found += brokenByMerging(record, previous) }
         found += brokenByUnknownEdition(record)
         found += brokenByLaterRates(record).filter { late in !found.contains { $0.isSame(as: late) } }
-        found += registerGaps(of: record) + unknownOrder(in: record)
+        found += registerGaps(of: record) + unknownOrder(in: record) + heldCancellation(of: record)
         // `HoldWork` raises and withdraws the findings of the document rules that hold something.
         let held = record.holdRows.filter { $0.isOfDocument && $0.state == .open }.map(\.finding)
         found.removeAll { held.contains(where: $0.isSame) }
@@ -188,7 +188,9 @@ struct NationalRuleEvaluator: ApplyComponent {
         if plan.absence.contains(where: { $0.code == finding.code && $0.path == finding.path }) { return false }
         // The edition of the card's day does not have the test.
         if test(of: finding, record.kind.code, record.edition) != nil { return true }
-        if ["V011", Self.unknownOrderCode, Self.sendersConflictCode].contains(finding.code) { return true }
+        if ["V011", Self.unknownOrderCode, Self.sendersConflictCode, HeldCancellation.code].contains(finding.code) {
+            return true
+        }
         let rule = record.edition.rule(finding.code) ?? law.find(on: today) { $0.rule(finding.code) }
         guard rule?.scope == .document else { return false }
         return !problems(of: record, with: record.written)

@@ -2,6 +2,7 @@ package import Accounts
 package import Law
 package import Records
 package import Storage
+import StoreBase
 
 /// Finds what can be in the outbox of the centre, and what has left it. Only the journal keeps the latter.
 package struct CentreOutbox {
@@ -101,7 +102,8 @@ package struct CentreOutbox {
     package func correction(_ number: UInt64) throws(StorageError) -> Correction? {
         let number = Serial(packed: Int64(clamping: number))
         guard let record = try store.records.find(ConfirmedNumber(number).text),
-            let document = record.documents.first(where: { $0.confirmed == number }), document.entry.act == .correct
+            let document = record.documents.first(where: { $0.confirmed == number }), document.entry.act == .correct,
+            document.entry.changesValues || !(document.entry.asksForCancellation || document.entry.undoesCancellation)
         else { return nil }
         return Correction(
             anchor: record.anchor, number: number, day: Day(milliseconds: document.stamp.milliseconds),

@@ -21,6 +21,8 @@ struct PersonalDataErasure: ApplyComponent {
 
     /// Carries out an act. Blocks and holds change no rows: answers look them up in the law in force.
     func take(_ act: PersonalAct, index: LogIndex) throws {
+        // A destruction that failed can have left its addressees.
+        if act.verb == .unblock { try dropAddressees(of: act.number) }
         guard act.verb == .destroy, let matter = law.nation.personal.matters[act.number] else { return }
         apply.watchChanges.hasDestroyed = true
         var renamed = Renamed()
@@ -30,11 +32,7 @@ struct PersonalDataErasure: ApplyComponent {
         }
         try noteKeys(ofLooksAt: renamed, erasure)
         try noteKeys(ofLooks: act.looks.map { LogAddress(author: .centre, index: $0) }, erasure)
-        for at in matter.parts.compactMap(\.look) {
-            guard let block = try block(\.block, ofLook: at) else { continue }
-            try noteKey(of: block, by: at.author, erasure)
-            try AuditIndex(apply: apply).delete(block, at: at)
-        }
+        for at in matter.parts.compactMap(\.look) { try eraseNotes(ofLook: at, erasure) }
         try apply.fingerprints.note(act.number, former: formerSubjects(of: renamed))
     }
 
@@ -258,6 +256,12 @@ struct PersonalDataErasure: ApplyComponent {
             try AuditIndex(apply: apply).delete(block, at: at)
             try forget.run(at.packed)
         }
+    }
+
+    func eraseNotes(ofLook at: LogAddress, _ erasure: Erasure) throws {
+        guard let block = try block(\.block, ofLook: at) else { return }
+        try noteKey(of: block, by: at.author, erasure)
+        try AuditIndex(apply: apply).delete(block, at: at)
     }
 
     /// Returns a block of an access entry; nil if its key must be deleted already.

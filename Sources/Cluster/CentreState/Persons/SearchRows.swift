@@ -10,7 +10,7 @@ struct SearchRows: SearchSource {
     let store: CentreStore
     let connection: Connection
     private let rows: SubjectRows
-    /// The states of each account type that mean a conviction in force.
+    /// The states of each account type in which a conviction can be in force.
     private let convicted: [String: Set<String>]
 
     init(_ store: CentreStore, _ connection: Connection) {
@@ -109,7 +109,7 @@ struct SearchRows: SearchSource {
         ) { entry($0) }.contains { $0 > OpenEntry.none }
     }
 
-    /// Reads type, state and `is_ended`. A conviction stays in force after the sentence is served.
+    /// Reads type, state and `is_ended`. A conviction can stay in force after the sentence is served.
     private func entry(_ row: Statement) -> OpenEntry {
         if convicted[row.text(0)]?.contains(row.text(1)) ?? false { return .conviction }
         guard row.integer(2) == 0 else { return .none }

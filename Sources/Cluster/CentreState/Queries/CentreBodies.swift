@@ -24,6 +24,18 @@ extension CentreStore {
     /// Returns all bodies, ascending by code.
     package func bodies() throws(StorageError) -> [TerritoryOffice] { try file.read { try Self.bodies($0) } }
 
+    /// Returns the codes of the closed offices whose logs the centre still accepts, in ascending order.
+    package func closingTerritories() throws(StorageError) -> [String] {
+        try file.read { connection in
+            try connection.rows(
+                """
+                SELECT DISTINCT code FROM body JOIN author ON territory = code
+                WHERE closed_by IS NOT NULL AND closed IS NULL AND author.successor IS NULL ORDER BY code
+                """
+            ) { $0.text(0) }
+        }
+    }
+
     static func bodies(_ connection: Connection) throws -> [TerritoryOffice] {
         return try connection.rows("SELECT code, name, closed_by, successor, handed FROM body ORDER BY code") {
             TerritoryOffice(

@@ -73,6 +73,17 @@ package struct CentreSubjects {
         return identities
     }
 
+    /// Returns the valid cards that state a day of death for this person. `identities` has only the newest cards.
+    package func cards(statingDeathOf person: StoredSubject) throws(StorageError) -> [Serial] {
+        try store.file.read { connection in
+            try person.records.filter { line in
+                guard !line.isCancelled else { return false }
+                let stated = try parties(of: line.anchor, subjects: person.members, connection, showsBlocked: true)
+                return stated.contains { $0.deathDay != nil }
+            }.map(\.confirmed)
+        }
+    }
+
     /// Returns true if an official has decided that a card is about somebody else than it says.
     package func isParted(_ anchor: Int64) throws(StorageError) -> Bool {
         try store.file.read { connection in

@@ -105,7 +105,7 @@ extension CentrePreparer {
             // A card of another kind states none of the fields that the condition reads.
             return named.condition.holds(over: Values([]), in: context)
         }
-        if !record.isCancelled, fits(values) { return .holds }
+        if !record.isCancelled, fits(values) { return named.holding(values, in: context) }
         if record.isCancelled, countedValues(of: record).map(fits) ?? false { return .held(until: record.latest) }
         guard let held = countedVersions(of: record, stored.documents).last(where: { fits($0.values) }) else {
             return .fails

@@ -37,6 +37,7 @@ struct RecordSharing: ApplyComponent {
         for holder in holders.sorted() where holder != author.territory && apply.hasDownlink(holder) {
             try apply.downlinks.send(entry: document.at, to: holder)
         }
+        if opens, try handOverLate(record.anchor, openedBy: author) { return }
         guard opens, !holders.contains(author.territory) else { return }
         known.add(author.territory, dot: document.at)
         // A join can bring an opening whose territory was released.
@@ -158,6 +159,14 @@ struct RecordSharing: ApplyComponent {
     }
 
     // MARK: All records of a closed body
+
+    /// Queues a record for the successor if its opening has arrived after the closure of the author's body. Returns
+    /// false for an open body.
+    @discardableResult func handOverLate(_ anchor: Int64, openedBy author: CentreAuthor) throws -> Bool {
+        guard apply.retired.contains(author.territory) else { return false }
+        try RegistryRows(connection).handAgain(anchor, of: author.territory)
+        return true
+    }
 
     /// Passes on the next records of a closed body. Which records come next follows from the rows alone, so every voter
     /// passes on the same ones.

@@ -11,7 +11,10 @@ struct SubjectActs: ApplyComponent {
 
     /// Applies the decision in an access entry, if there is one. The entry is in the journal already.
     func take(_ access: AccessEntry, at: LogAddress, index: LogIndex) throws -> OwnOutcome {
-        try SubjectAct(access).flatMap { try refusal(of: $0, at: at) }
+        if let matter = KeptAddressees.dropped(by: access) {
+            try PersonalDataErasure(apply: apply).dropAddressees(of: matter)
+        }
+        return try SubjectAct(access).flatMap { try refusal(of: $0, at: at) }
             ?? HoldAct(access).flatMap { try HoldActs(apply: apply).refusal(of: $0, seen: access.position) }
             ?? .recorded(at: at, index: index)
     }
@@ -40,5 +43,8 @@ struct SubjectActs: ApplyComponent {
 
 extension AccessEntry {
     /// True if the entry changes more than the audit log, once it is in the centre's own log.
-    var isAct: Bool { SubjectAct(self) != nil || HoldAct(self) != nil }
+    var isAct: Bool {
+        SubjectAct(self) != nil || HoldAct(self) != nil
+            || [Self.standingDecision, KeptAddressees.dropping].contains(action)
+    }
 }

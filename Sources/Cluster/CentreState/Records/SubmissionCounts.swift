@@ -20,6 +20,9 @@ struct SubmissionCounts {
     private var firstDocuments: [Key: Int64] = [:]
     private var firstZeros: [Key: Int64] = [:]
 
+    /// Senders of the documents that are not saved yet.
+    var senders: Set<String> { Set(documents.keys.map(\.sender) + zeros.keys.map(\.sender)) }
+
     /// A zero report counts for no month after the one in which it was accepted.
     ///
     /// - Parameter index: index of the proposal.

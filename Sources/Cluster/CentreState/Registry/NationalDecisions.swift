@@ -29,6 +29,7 @@ struct NationalDecisions: ApplyComponent {
             try apply.proceedings.moveTerms(from: text.from)
         }
         try apply.inPlaceDerivation.begin(since: before)
+        try apply.senderHolds.note(decision, since: before)
         let insert = try connection.statement("INSERT INTO decision(at) VALUES(?)")
         try insert.run(at.packed)
         if case .personal(let act) = decision.matter {

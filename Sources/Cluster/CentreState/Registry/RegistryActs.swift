@@ -121,18 +121,22 @@ struct RegistryActs: ApplyComponent {
         case .added:
             try rows.save(
                 TerritoryOffice(code: territory, name: act.name, closedBy: nil, successor: "", handed: nil))
-        case .retired:
-            let name = try CentreStore.bodies(connection).first { $0.code == territory }?.name ?? ""
-            try rows.save(
-                TerritoryOffice(code: territory, name: name, closedBy: basis, successor: act.successor, handed: 0))
-            apply.retired.insert(territory)
-            try closeAuthors(
-                of: territory, because: .body(territory: territory, act: basis, successor: act.successor))
+        case .retired, .closing, .abandoned:
+            if !registry.isClosed(territory) { try closeOffice(act, by: basis) }
+            if act.verb == .closing { break }
+            let closure = try closure(of: territory, act.verb == .abandoned ? .abandoned : nil)
+            for seat in try seats(of: act) where seat.closed.isEmpty || seat.isCutOff {
+                try set(closure, of: seat.author)
+            }
+        case .drained:
+            let closure = try closure(of: territory, .drained)
+            for seat in try seats(of: act) where seat.isInUse { try set(closure, of: seat.author) }
+        case .resumed:
+            for seat in try seats(of: act) where seat.isResumable { try set(nil, of: seat.author) }
         case .reseated:
-            let named = try CentreSeats(connection: connection).all().filter { $0.isCalled(act.name) }.map(\.author)
-            try closeAuthors(
-                of: territory, only: act.name.isEmpty ? nil : named,
-                because: .node(territory: territory, act: basis))
+            for seat in try seats(of: act) where seat.closed.isEmpty || seat.isResumable {
+                try set(.node(territory: territory, act: basis), of: seat.author)
+            }
         case .handed:
             return try apply.sharing.handOver(act, at: at, index: index)
         case .capped:
@@ -146,6 +150,28 @@ struct RegistryActs: ApplyComponent {
         return .recorded(at: at, index: index)
     }
 
+    private func closeOffice(_ act: TerritoryAct, by basis: String) throws {
+        let code = act.territory
+        let name = try CentreStore.bodies(connection).first { $0.code == code }?.name ?? ""
+        try rows.save(TerritoryOffice(code: code, name: name, closedBy: basis, successor: act.successor, handed: 0))
+        apply.retired.insert(code)
+        for (number, author) in apply.authors where author.territory == code { apply.changed(number) }
+    }
+
+    /// Returns the reason for which the seats of a closed office end.
+    private func closure(of territory: String, _ ending: SeatClosure.Ending?) throws -> SeatClosure {
+        let body = try CentreStore.bodies(connection).first { $0.code == territory }
+        let act = (body?.closedBy ?? "") + (ending?.rawValue ?? "")
+        return .body(territory: territory, act: act, successor: body?.successor ?? "")
+    }
+
+    /// Returns the seats of the act's territory: all of them, or those that the act names.
+    private func seats(of act: TerritoryAct) throws -> [CentreSeat] {
+        try CentreSeats(connection: connection).all().filter {
+            $0.territory == act.territory && (act.name.isEmpty || $0.isCalled(act.name))
+        }
+    }
+
     /// Repeats a closure that the centre has lost. The signed copy of a closure that is in force changes nothing.
     func repeatClosure(in decision: Decision, at: LogAddress, index: LogIndex) throws {
         if case .seatClosed(let closed) = decision.matter {
@@ -153,7 +179,7 @@ struct RegistryActs: ApplyComponent {
                 $0.isInUse && closed.covers($0.author, of: $0.territory, key: $0.key?.bytes)
             }
             let closure = SeatClosure(closed.reason) ?? .node(territory: closed.territory, act: decision.act.number)
-            try closeAuthors(of: closed.territory, only: open.map(\.author), because: closure)
+            for seat in open { try set(closure, of: seat.author) }
         }
         guard case .officeClosed(let territory, let named) = decision.matter else { return }
         let registry = try apply.registry()
@@ -164,24 +190,17 @@ struct RegistryActs: ApplyComponent {
         for code in [territory, successor] where !code.isEmpty && !registry.isKnown(code) {
             try rows.save(TerritoryOffice(code: code, name: "", closedBy: nil, successor: "", handed: nil))
         }
-        let act = TerritoryAct(verb: .retired, territory: territory, successor: successor, act: decision.act)
+        let act = TerritoryAct(verb: .closing, territory: territory, successor: successor, act: decision.act)
         _ = try take(act, at: at, index: index)
     }
 
-    /// Ends the sessions of a territory's nodes. The centre also rejects their batches that are not applied yet.
-    private func closeAuthors(
-        of territory: String, only: [AuthorNumber]? = nil, because closure: SeatClosure
-    ) throws {
-        let reason = closure.sentence
-        for (number, author) in apply.authors.sorted(by: { $0.key < $1.key })
-        where author.territory == territory && author.closed == nil && number != .centre
-            && only?.contains(number) != false
-        {
-            try rows.close(number, because: reason)
-            var closed = author
-            closed.closed = reason
-            apply.seated(closed)
-        }
+    /// Closes a seat, or opens it again for nil. A closure ends the node's sessions, and the centre also rejects its
+    /// batches that are not applied yet.
+    private func set(_ closure: SeatClosure?, of number: AuthorNumber) throws {
+        guard var author = apply.authors[number] else { return }
+        author.closed = closure?.sentence
+        try rows.close(number, because: author.closed)
+        apply.seated(author)
     }
 }
 

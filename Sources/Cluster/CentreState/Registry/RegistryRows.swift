@@ -32,7 +32,8 @@ struct RegistryRows {
         try update.run(Int64(successor.number), Int64(author.number))
     }
 
-    func close(_ author: AuthorNumber, because reason: String) throws {
+    /// - Parameter reason: nil to accept the author's log again.
+    func close(_ author: AuthorNumber, because reason: String?) throws {
         let update = try connection.statement("UPDATE author SET closed = ? WHERE number = ?")
         try update.run(reason, Int64(author.number))
     }
@@ -111,6 +112,12 @@ struct RegistryRows {
     func setHanded(_ anchor: Int64?, of territory: String) throws {
         let update = try connection.statement("UPDATE body SET handed = ? WHERE code = ?")
         try update.run(anchor, territory)
+    }
+
+    /// Makes a closed body pass on a record that has arrived after the closure.
+    func handAgain(_ anchor: Int64, of territory: String) throws {
+        let update = try connection.statement("UPDATE body SET handed = min(IFNULL(handed, ?1), ?1) WHERE code = ?2")
+        try update.run(anchor - 1, territory)
     }
 
     func save(_ cap: BandwidthCap, of territory: String) throws {

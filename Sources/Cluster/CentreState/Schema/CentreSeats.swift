@@ -14,9 +14,11 @@ struct CentreSeats {
             IFNULL(downlink_end.last, 0), author.successor, IFNULL(author.closed, ''),
             gathering.generation, gathering.downlink, gathering.own, gathering.told, gathering.waived,
             IFNULL(line_cap.rate, 0), IFNULL(line_cap.open_from, 0), IFNULL(line_cap.open_to, 0), author.key,
-            gathering.generation = (SELECT value FROM counter WHERE name = '\(CentreCounters.skippingGeneration)')
+            gathering.generation = (SELECT value FROM counter WHERE name = '\(CentreCounters.skippingGeneration)'),
+            body.closed_by, body.successor
         FROM author LEFT JOIN downlink_end ON downlink_end.territory = author.territory
             LEFT JOIN line_cap ON line_cap.territory = author.territory
+            LEFT JOIN body ON body.code = author.territory
             LEFT JOIN gathering ON gathering.author = author.number
         WHERE author.role = 'territory'
         """
@@ -50,6 +52,10 @@ struct CentreSeats {
             bytesPerSecond: UInt32(clamping: row.integer(14)), from: UInt16(clamping: row.integer(15)),
             to: UInt16(clamping: row.integer(16)))
         seat.key = row.isNull(17) ? nil : Digest(row.bytes(17))
+        if !row.isNull(19) {
+            seat.officeClosure =
+                SeatClosure.body(territory: seat.territory, act: row.text(19), successor: row.text(20)).sentence
+        }
         if let generation = row.optionalInteger(9) {
             seat.gathering = NumberRecovery(
                 generation: UInt32(clamping: generation), downlink: DownlinkPosition(row.integer(10)),

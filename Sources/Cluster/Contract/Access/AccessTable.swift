@@ -15,6 +15,7 @@ package enum AccessTable {
         showHistory         Tp        Nb         -       Fb        Nb  -       -        -
         correctRecord       Tp        Nb         -       -         -   -       -        -
         cancelRecord        Tp        Nb         -       -         -   -       -        -
+        restoreRecord       Tp        Nb         -       -         -   -       -        -
         listDiscrepancies   Tp        Nb         -       -         -   -       -        -
         showDiscrepancy     Tp        Nb         -       -         -   -       -        -
         resolveDiscrepancy  Tp        Nb         -       -         -   -       -        -
@@ -45,6 +46,7 @@ package enum AccessTable {
         disclosePerson      -         Nb         -       -         Nb  -       -        -
         certifyPerson       -         Nb         -       -         Nb  -       -        -
         listPublished       -         N          N       -         N   N       N        -
+        listWithheld        -         N          -       -         N   -       -        -
         startAccountsCheck  -         -          -       -         -   S       S        -
         showAccountsCheck   -         -          -       -         -   S       S        -
         planPersonal        -         Nb         -       -         Nb  -       -        -
@@ -58,6 +60,8 @@ package enum AccessTable {
         listHeld            Tp        Nb         -       -         -   -       -        -
         confirmHeld         -         Nb?        -       -         -   -       -        -
         reopenHeld          -         Nb         -       -         -   -       -        -
+        listStandings       -         Nb         -       -         -   -       -        -
+        decideStanding      -         Nb         -       -         -   -       -        -
         listFindings        T         N          N       -         -   -       -        -
         listReconciliation  T         N          N       -         -   -       -        -
         listPunctuality     T         N          N       -         -   -       -        -
@@ -81,6 +85,7 @@ package enum AccessTable {
         showTerritory       T         -          -       -         -   -       -        -
         showDesk            T         N          N       -         N   N       N        -
         listLimitations     T         N          -       -         -   -       -        -
+        listApplicants      T         N          -       -         -   -       -        -
         showConfig          N         N          N       N         N   N       N        -
         changeConfig        -         -          -       -         -   -       Sa2      -
         listEditions        N         N          N       N         N   N       N        -
@@ -149,8 +154,20 @@ package enum AccessTable {
         Operation.openBox.id: Grant(.territory),
     ]
 
-    /// Returns the right of an agency's program to use an operation, beside the rights that everybody has.
-    package static func grantOfProgram(for operation: Operation) -> Grant? { grantsOfPrograms[operation.id] }
+    /// Operations of an analyst's token, which scheduled jobs use: feeds, figures and the public site's build.
+    private static let ofScheduledJobs: Set<Operation> = [
+        .feedFacts, .listReports, .listDueReports, .runReport, .runQuery, .countAccounts, .listPublished,
+        .listTerritories, .listEditions, .showEdition,
+    ]
+
+    /// Returns the right of a token to use an operation, beside the rights that everybody has.
+    package static func grantOfToken(for operation: Operation, of role: OfficerRole) -> Grant? {
+        switch role {
+        case .registrar: grantsOfPrograms[operation.id]
+        case .analyst: ofScheduledJobs.contains(operation) ? grant(of: operation, for: role) : nil
+        default: nil
+        }
+    }
 
     /// Returns the right of a role to use an operation, or nil if the role has none.
     ///

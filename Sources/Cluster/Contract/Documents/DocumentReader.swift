@@ -114,10 +114,9 @@ package struct DocumentReader: Sendable {
                 return true
             }
             let reader = TableReader(head: head, kind: tables.kind, leavesOutEmptyCells: false)
-            table = (
-                DelimitedReader(separator: separator),
-                TableDocuments(reader: reader, tables, language: language)
-            )
+            var documents = TableDocuments(reader: reader, tables, language: language)
+            documents.head = (head.line, tables.kind)
+            table = (DelimitedReader(separator: separator), documents)
         }
         return true
     }

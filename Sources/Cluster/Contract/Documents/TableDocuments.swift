@@ -11,6 +11,10 @@ package struct TableDocuments: Sendable {
     private var reader: TableReader
     /// Headings of columns that the spreadsheet does not show. Their cells are not in the rows.
     var hiddenColumns: [String] = []
+    /// Line of the header, and the kind of every row if the rows do not name it.
+    var head: (line: Int, kind: String?)?
+    private let catalogue: Catalogue
+    private var unknownPaths: UnknownPaths?
     private var hasNamedColumns = false
     /// Row of a text with too few or too many cells. Its neighbours show whether only empty cells at its end differ.
     private var held: SheetRow?
@@ -24,6 +28,7 @@ package struct TableDocuments: Sendable {
     package init(reader: TableReader, sheet: String? = nil, _ tables: DocumentReader.Tables, language: Language) {
         self.reader = reader
         self.sheet = sheet
+        catalogue = tables.catalogue
         dayOrders = tables.findings.dayOrders[sheet] ?? [:]
         sharedIDs = tables.findings.sharedIDs
         self.language = language
@@ -98,6 +103,13 @@ package struct TableDocuments: Sendable {
             for heading in hiddenColumns { batch.remarks.note(.hiddenColumn(heading), at: place(row.line)) }
             for heading in reader.ownColumns { batch.remarks.note(.column(heading), at: place(row.line)) }
         }
+        if let head, head.line == row.line {
+            let paths = UnknownPaths(header: row, kind: head.kind, in: catalogue)
+            for heading in paths.headings { batch.remarks.note(.column(heading), at: place(row.line)) }
+            unknownPaths = paths
+        }
+        var row = row
+        if unknownPaths?.clear(&row, isOfText: sheet == nil) == true { batch.remarks.hasFilledOwnColumn = true }
         for read in try reader.read(row) { take(read, to: &batch) }
     }
 
@@ -114,6 +126,7 @@ package struct TableDocuments: Sendable {
     private func take(_ card: TableCard, to batch: inout DocumentBatch) {
         var card = card
         let source = place(card.line)
+        if !batch.remarks.hasFilledOwnColumn { batch.remarks.hasFilledOwnColumn = reader.fillsOwnColumn(card) }
         let id = card.identityHash
         if let id, let other = sharedIDs[id]?.first(where: { $0 != source }) { card.refuseID(sharedWith: other) }
         let document = TableDocument(card, dayOrders: dayOrders)

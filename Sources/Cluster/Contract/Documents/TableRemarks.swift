@@ -37,6 +37,8 @@ package struct TableRemarks: Sendable {
     private var found: [Remark: Lines] = [:]
     /// Order in which the remarks were found.
     private var order: [Remark] = []
+    /// True if a card has content in a column that is no field. An empty column loses nothing.
+    var hasFilledOwnColumn = false
 
     private static let linesMost = 10
 
@@ -50,14 +52,25 @@ package struct TableRemarks: Sendable {
             .reduce(0) { $0 + $1.value.count }
     }
 
-    /// True if rows or columns are left out.
-    package var haveOmissions: Bool {
-        order.contains { remark in
+    /// Returns the kinds of content that are left out.
+    ///
+    /// - Parameter skippedSheets: names of the file's sheets that were not read.
+    package func omissions(skippedSheets: [String] = []) -> [TableOmission] {
+        let kinds = order.compactMap { remark -> TableOmission? in
             switch remark.matter {
-            case .rows(.example), .rows(.title), .joinedRows, .number, .day, .mixedDays: false
-            case .rows, .column, .hiddenColumn, .unnamedColumn: true
+            case .rows(.hidden): .hiddenRows
+            case .rows(.total), .rows(.note): .notes
+            case .hiddenColumn: .hiddenColumns
+            case .unnamedColumn: .unknownColumns
+            // The rows of another table are rejected, not skipped.
+            case .rows(.example), .rows(.title), .rows(.otherTable), .column, .joinedRows, .number, .day, .mixedDays:
+                nil
             }
         }
+        var all = Set(kinds)
+        if hasFilledOwnColumn { all.insert(.unknownColumns) }
+        if !skippedSheets.isEmpty { all.insert(.sheets) }
+        return TableOmission.allCases.filter(all.contains)
     }
 
     /// True if the column of a field has dates with the day first, and others with the month first.
@@ -72,6 +85,7 @@ package struct TableRemarks: Sendable {
     }
 
     package mutating func add(_ other: TableRemarks) {
+        hasFilledOwnColumn = hasFilledOwnColumn || other.hasFilledOwnColumn
         for remark in other.order { if let lines = other.found[remark] { add(remark, lines) } }
     }
 
@@ -139,23 +153,23 @@ package struct TableRemarks: Sendable {
         switch reason {
         case .title:
             return Labels(
-                en: "Rows above the header are left out: \(list).",
-                kk: "Баған атауларының үстіндегі жолдар алынбайды: \(list).",
-                ru: "Строки над заголовком пропускаются: \(list).")
+                en: "Rows above the header are left out: no. \(list).",
+                kk: "Баған атауларының үстіндегі жолдар алынбайды: № \(list).",
+                ru: "Строки над заголовком пропускаются: № \(list).")
         case .hidden:
             return Labels(
-                en: "Hidden rows are left out: \(list). To register them, show them in the spreadsheet first.",
-                kk: "Жасырын жолдар алынбайды: \(list). Оларды тіркеу үшін алдымен кестеде көрсетіңіз.",
-                ru: "Скрытые строки пропускаются: \(list). Чтобы их зарегистрировать, сначала покажите их в таблице.")
+                en: "Hidden rows are left out: no. \(list). To register them, show them in the spreadsheet first.",
+                kk: "Жасырын жолдар алынбайды: № \(list). Оларды тіркеу үшін алдымен кестеде көрсетіңіз.",
+                ru: "Скрытые строки пропускаются: № \(list). Чтобы их зарегистрировать, сначала покажите их.")
         case .total:
             return Labels(
-                en: "Rows with totals are left out: \(list).", kk: "Қорытынды жолдар алынбайды: \(list).",
-                ru: "Строки с итогами пропускаются: \(list).")
+                en: "Rows with totals are left out: no. \(list).", kk: "Қорытынды жолдар алынбайды: № \(list).",
+                ru: "Строки с итогами пропускаются: № \(list).")
         case .note:
             return Labels(
-                en: "Rows with notes and signatures are left out: \(list).",
-                kk: "Ескертпелер мен қол қойылған жолдар алынбайды: \(list).",
-                ru: "Строки с примечаниями и подписями пропускаются: \(list).")
+                en: "Rows with notes and signatures are left out: no. \(list).",
+                kk: "Ескертпелер мен қол қойылған жолдар алынбайды: № \(list).",
+                ru: "Строки с примечаниями и подписями пропускаются: № \(list).")
         case .otherTable:
             return Labels(
                 en: "Rows below a header with other columns are rejected. Such headers: \(list).",

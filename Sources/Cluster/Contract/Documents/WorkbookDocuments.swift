@@ -52,6 +52,7 @@ package struct WorkbookDocuments: Sendable {
             let reader = TableReader(head: head, kind: kind, leavesOutEmptyCells: true)
             var documents = TableDocuments(reader: reader, sheet: sheet.name, tables, language: language)
             documents.hiddenColumns = sheet.hiddenHeadings(inLine: head.line)
+            documents.head = (head.line, kind)
             self.tables.append((sheet, documents))
         }
         guard !self.tables.isEmpty else {

@@ -24,7 +24,8 @@ package struct Arrivals: Sendable {
 
     /// Summary such as `18 of 20 territories offline.`; nil if the cards of all territories arrive.
     package var heading: String? {
-        let parts = [(withoutLine, "offline"), (stalled, "with cards that do not arrive")]
+        let closing = Self.territories(nodes.filter(\.isClosing))
+        let parts = [(withoutLine, "offline"), (stalled, "with cards that do not arrive"), (closing, "being closed")]
             .filter { $0.0 > 0 }.map { "\($0) of \(total) territories \($1)." }
         return parts.isEmpty ? nil : parts.joined(separator: " ")
     }
@@ -48,6 +49,7 @@ package struct Arrivals: Sendable {
                 "Cards of \($0) do not arrive, although there is a connection."
             },
             names(nodes.filter { $0.flow >= .refused }).map { "The centre refuses the log of \($0)." },
+            names(nodes.filter(\.isClosing)).map { "The closing of an office waits for \($0)." },
             names(away(forSeconds: Self.silentDays * 86_400)).map { "There was no contact with \($0) for a week." },
         ].compactMap(\.self)
     }
@@ -75,7 +77,9 @@ extension TerritoryAnswer {
     }
 
     /// State for people. Programs read `state`, which has no value for a stalled connection or a refused log.
-    package var shownState: String { flow == .stalled ? "stalled" : flow == .refused ? "refused" : state }
+    package var shownState: String {
+        flow == .stalled ? "stalled" : flow == .refused ? "refused" : isClosing && flow != .fenced ? "closing" : state
+    }
 }
 
 extension [TerritoryAnswer] {
@@ -95,7 +99,8 @@ extension [TerritoryAnswer] {
             let isRefused = nodes.contains { $0.refusal != nil }
             return FreshnessAnswer(
                 territory: territory, frontier: nodes.reduce(0) { $0 + $1.frontier },
-                ageSeconds: ages.count == nodes.count && !isRefused ? ages.max() : nil, refused: isRefused)
+                ageSeconds: ages.count == nodes.count && !isRefused ? ages.max() : nil, refused: isRefused,
+                closing: nodes.contains(where: \.isClosing))
         }
     }
 }

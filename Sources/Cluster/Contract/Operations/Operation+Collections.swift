@@ -11,7 +11,7 @@ extension Operation {
     package static let changeCollections = Operation(
         "changeCollections",
         .post(
-            "/v1/collections", .operatorCentre,
+            "/v1/collections", .operatorCentre, .writes,
             "Record that a collection was sent or received, or assign its recipients by official order. Audited.",
             example: CollectionRequest(
                 verb: "confirm", collection: "CRIME", period: "2026-Q3", recipients: ["AP"], proof: "receipt 4-77"),

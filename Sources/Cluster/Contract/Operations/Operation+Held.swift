@@ -4,6 +4,7 @@ extension Operation {
         "listHeld",
         .get(
             "/v1/held", .centre, "List the cards of which something does not count, search notices first. Audited.",
+            traits: [.isList, .skipsDamage],
             query: [
                 .optional("territory", "Only records that this territory opened."),
                 .optional("body", "Only cards of this sender."), .optional("code", "Only holds of this rule."),
@@ -17,13 +18,14 @@ extension Operation {
     package static let confirmHeld = Operation(
         "confirmHeld",
         .post(
-            "/v1/held/confirm", .centre, "Confirm a held card, or all like it, so that it counts. Audited.",
+            "/v1/held/confirm", .centre, .writes, "Confirm a held card, or all like it, so that it counts. Audited.",
             example: HeldConfirmRequest(number: "2026/00000123", code: "V209", seen: "4711", basis: exampleBasis),
             answer: .one(HeldConfirmAnswer.self)))
     package static let reopenHeld = Operation(
         "reopenHeld",
         .post(
-            "/v1/held/reopen", .centre, "Take back the confirmations of a card, so that it is held again. Audited.",
+            "/v1/held/reopen", .centre, .writes,
+            "Take back the confirmations of a card, so that it is held again. Audited.",
             example: HeldReopenRequest(number: "2026/00000123", basis: exampleBasis),
             answer: .one(DecisionAnswer.self)))
 

@@ -3,7 +3,7 @@ extension Operation {
     package static let listProceedings = Operation(
         "listProceedings",
         .get(
-            "/v1/proceedings", .here, "List open proceedings, the most urgent first.",
+            "/v1/proceedings", .here, "List open proceedings, the most urgent first.", traits: [.isList, .skipsDamage],
             query: [
                 .optional(
                     "proceeding",
@@ -16,7 +16,7 @@ extension Operation {
     package static let openProceeding = Operation(
         "openProceeding",
         .post(
-            "/v1/proceedings", .here,
+            "/v1/proceedings", .here, .writes,
             """
             Open a proceeding that the caller's role decides. The body is its card, with the node's own office as \
             sender.
@@ -34,7 +34,8 @@ extension Operation {
     package static let takeStep = Operation(
         "takeStep",
         .post(
-            "/v1/proceedings/{number}/steps", .here, "Record the next step of a proceeding.", query: [.language],
+            "/v1/proceedings/{number}/steps", .here, .writes, "Record the next step of a proceeding.",
+            traits: [.isAmendment], query: [.language],
             request: .one(StepRequest.self), answer: .one(AcknowledgementAnswer.self)))
     package static let showLetter = Operation(
         "showLetter",
@@ -44,7 +45,7 @@ extension Operation {
     package static let answerProceeding = Operation(
         "answerProceeding",
         .post(
-            "/v1/proceedings/{number}/answer", .centre,
+            "/v1/proceedings/{number}/answer", .centre, .writes,
             "Release statistics or personal data to the requester. The request is checked and audited first.",
             example: ReleaseRequest(basis: "letter 4-12/118", purpose: "answer to the akimat", language: "kk"),
             answer: .one(ReleaseAnswer.self)))
@@ -60,7 +61,7 @@ extension Operation {
         "openBox",
         .get(
             "/v1/box", .centre, "Fetch the letters addressed to the sender that owns the caller's token. Audited.",
-            traits: [.isLong],
+            traits: [.isLong, .recordsDelivery],
             query: [
                 .optional("after", "The value of next in the previous response."),
                 .optional("receipt", "Proof that the letters before `after` have arrived, for the audit log."),

@@ -3,8 +3,9 @@ extension Operation {
     package static let runQuery = Operation(
         "runQuery",
         .post(
-            "/v1/query", .centre, "Count cards by their facts. With local, a territory counts its own. Audited.",
-            traits: [.isLong],
+            "/v1/query", .centre, .reads,
+            "Count cards by their facts. With local, a territory counts its own. Audited.",
+            traits: [.isLong, .isCountedByFollowers, .hasLocalMode],
             query: [
                 labelLanguage, .optional("basis", "A legal basis, for the audit log."),
                 .optional("purpose", "A purpose, for the audit log."),
@@ -12,8 +13,9 @@ extension Operation {
     package static let listQueryCards = Operation(
         "listQueryCards",
         .post(
-            "/v1/query/cards", .centre, "List the cards behind a query or behind a figure of a report. Audited.",
-            traits: [.isLong],
+            "/v1/query/cards", .centre, .reads,
+            "List the cards behind a query or behind a figure of a report. Audited.",
+            traits: [.isLong, .skipsDamage, .isCountedByFollowers, .hasLocalMode],
             query: [
                 labelLanguage, .optional("after", "The value of next in the previous page."), .limit,
                 .flag("about", "add the values that describe each card and name nobody."), .basis, .purpose,

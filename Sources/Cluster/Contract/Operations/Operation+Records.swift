@@ -3,8 +3,9 @@ extension Operation {
     package static let submitDocuments = Operation(
         "submitDocuments",
         .post(
-            "/v1/documents", .here,
+            "/v1/documents", .here, .writes,
             "Register one document or a stream of documents. The response is sent after fsync.",
+            traits: [.needsTerritory],
             query: [
                 .optional("kind", "Refuse documents of other kinds. Default: accept all kinds."),
                 .optional(
@@ -18,7 +19,8 @@ extension Operation {
     package static let listRecords = Operation(
         "listRecords",
         .get(
-            "/v1/records", .here, "List records with number and state, paginated, oldest first.",
+            "/v1/records", .here, "List records with number and state. Paginated, oldest first.",
+            traits: [.isList, .skipsDamage],
             query: [
                 .optional("territory", "Only records that this territory opened."),
                 .optional("kind", "Only records of this card kind."),
@@ -34,13 +36,15 @@ extension Operation {
         "findPlate",
         .get(
             "/v1/plates", .here, "List the records that name a number plate. Audited.",
+            traits: [.isCheck, .skipsDamage],
             query: [.required("plate", "The whole plate, such as 123ABC02.")] + listRecords.row.query
                 + [.basis, .purpose], answer: .one(RecordListAnswer.self)))
     package static let searchRecords = Operation(
         "searchRecords",
         .post(
-            "/v1/record-search", .here,
+            "/v1/record-search", .here, .reads,
             "Search a territory's own cards by person, organisation, plate or case. Works offline. Audited.",
+            traits: [.isList, .skipsDamage, .needsTerritory],
             query: listRecords.row.query.filter { ["territory", "kind", "day", "after"].contains($0.name) }
                 + [.limit, .basis, .purpose],
             example: RecordSearchRequest(PersonFindRequest(surname: "Ахметов", name: "Ержан", basis: "", purpose: "")),
@@ -49,12 +53,14 @@ extension Operation {
         "listUnsent",
         .get(
             "/v1/unsent", .here, "List the documents at a territory's node that the centre has not acknowledged.",
+            traits: [.isList, .skipsDamage, .needsTerritory],
             query: [.optional("after", "The value of next in the previous page."), .limit],
             answer: .one(RecordListAnswer.self)))
     package static let describeRecords = Operation(
         "describeRecords",
         .get(
             "/v1/descriptions", .here, "Show who or what the records of a list are about. Audited.",
+            traits: [.skipsDamage],
             query: [
                 .required("numbers", "Numbers of up to \(Limits.listLines) records, with commas between them."), .basis,
                 .purpose,
@@ -73,19 +79,30 @@ extension Operation {
     package static let correctRecord = Operation(
         "correctRecord",
         .post(
-            "/v1/records/{number}/corrections", .here, "Correct some fields of a record.", query: [.language],
+            "/v1/records/{number}/corrections", .here, .writes, "Correct some fields of a record.",
+            traits: [.isAmendment], query: [.language],
             example: CorrectionRequest(reason: "ERR", fields: .members(["victims_count": .integer(2)])),
             answer: .one(AcknowledgementAnswer.self)))
     package static let cancelRecord = Operation(
         "cancelRecord",
         .post(
-            "/v1/records/{number}/cancel", .here, "Cancel a record.", query: [.language],
+            "/v1/records/{number}/cancel", .here, .writes, "Cancel a record.", traits: [.isAmendment],
+            query: [.language],
             example: CancelRequest(reason: "DUP"),
+            answer: .one(AcknowledgementAnswer.self)))
+    package static let restoreRecord = Operation(
+        "restoreRecord",
+        .post(
+            "/v1/records/{number}/restore", .here, .writes, "Undo the cancellation of a record, or reject a held one.",
+            traits: [.isAmendment],
+            query: [.language],
+            example: RestoreRequest(reason: "ERR"),
             answer: .one(AcknowledgementAnswer.self)))
     package static let listDiscrepancies = Operation(
         "listDiscrepancies",
         .get(
             "/v1/discrepancies", .here, "List unresolved fields with conflicting values.",
+            traits: [.isList, .skipsDamage],
             query: [
                 .optional("territory", "Only records that this territory opened."),
                 .optional("kind", "Only records of this card kind."),
@@ -104,40 +121,45 @@ extension Operation {
     package static let resolveDiscrepancy = Operation(
         "resolveDiscrepancy",
         .post(
-            "/v1/discrepancies/{number}/resolve", .here,
-            "Resolve a conflict: choose one of the values or give a new one.",
+            "/v1/discrepancies/{number}/resolve", .here, .writes,
+            "Resolve a conflict: choose one of the values or give a new one.", traits: [.isAmendment],
             query: [.language], example: ResolveRequest(field: "victims_count", candidate: 1, reason: "ERR"),
             answer: .one(AcknowledgementAnswer.self)))
     package static let transferRecords = Operation(
         "transferRecords",
         .post(
-            "/v1/transfers", .operatorCentre, "Transfer records to another territory. Centre only.",
+            "/v1/transfers", .operatorCentre, .writes, "Transfer records to another territory. Needs the centre.",
             example: RecordTransferRequest(
                 numbers: ["2026/00000123"], to: "KZ-10", isReleasing: false, isDryRun: true, act: exampleAct),
             answer: .list(RecordTransferAnswer.self)))
     package static let joinRecords = Operation(
         "joinRecords",
         .post(
-            "/v1/joins", .operatorCentre,
+            "/v1/joins", .operatorCentre, .writes,
             "Join two records with the same sender and document id (finding D008). Audited, cannot be undone.",
             example: RecordJoinRequest(number: "2026/00000123", other: "2026/00000456", basis: exampleBasis),
             answer: .one(DecisionAnswer.self)))
     package static let requestExport = Operation(
         "requestExport",
         .post(
-            "/v1/export/requests", .operatorCentre, "Request approval for an export of all records.",
+            "/v1/export/requests", .operatorCentre, .writes, "Request approval for an export of all records.",
+            traits: [.isNeverForwarded],
             example: ExportRequest(basis: "Order 25", purpose: "archive"), answer: .one(DecisionAnswer.self)))
     package static let exportRecords = Operation(
         "exportRecords",
         .get(
             "/v1/export", .operatorCentre,
             "Export all records, page by page. Audited, needs an approved request, never served over the network.",
-            traits: [.isLong],
-            query: [.optional("after", "The value of next in the previous page."), .limit, .basis, .purpose],
+            traits: [.isLong, .recordsDelivery, .isNeverForwarded],
+            query: [
+                .optional("after", "The value of next in the previous page."), .limit, .basis, .purpose,
+                .flag("complete", "refuse while a restriction case hides values."),
+            ],
             answer: .one(ExportPage.self)))
 
     static let records = [
         submitDocuments, listRecords, findPlate, describeRecords, showRecord, showHistory, correctRecord, cancelRecord,
+        restoreRecord,
         searchRecords, listUnsent, listDiscrepancies,
         showDiscrepancy, resolveDiscrepancy, transferRecords, joinRecords, requestExport, exportRecords,
     ]
@@ -145,16 +167,18 @@ extension Operation {
     package static let findPersons = Operation(
         "findPersons",
         .post(
-            "/v1/persons/find", .centre,
+            "/v1/persons/find", .centre, .reads,
             "Find a person or organisation nationwide. The query is audited before the response is sent.",
+            traits: [.isCheck, .fallsBackToOwnCards],
             example: PersonFindRequest(
                 surname: "Ахметов", name: "Ержан", birth: "1985-07-07", basis: exampleBasis, purpose: examplePurpose),
             answer: .one(PersonFindAnswer.self)))
     package static let checkWanted = Operation(
         "checkWanted",
         .post(
-            "/v1/persons/wanted", .centre,
+            "/v1/persons/wanted", .centre, .reads,
             "Check whether a person or organisation is wanted. Returns only the verdict and the notices. Audited.",
+            traits: [.isCheck, .fallsBackToOwnCards],
             query: [.language],
             example: PersonFindRequest(
                 surname: "Ахметов", name: "Ержан", birth: "1985-07-07", basis: exampleBasis, purpose: examplePurpose),
@@ -162,8 +186,9 @@ extension Operation {
     package static let checkWantedList = Operation(
         "checkWantedList",
         .post(
-            "/v1/persons/wanted/list", .centre,
+            "/v1/persons/wanted/list", .centre, .reads,
             "Check up to \(WantedListRequest.maxRows) persons or organisations at once. Each row is audited.",
+            traits: [.isList, .fallsBackToOwnCards],
             query: [.language],
             example: WantedListRequest(
                 rows: [
@@ -185,21 +210,21 @@ extension Operation {
     package static let decidePersons = Operation(
         "decidePersons",
         .post(
-            "/v1/persons/decisions", .operatorCentre,
+            "/v1/persons/decisions", .operatorCentre, .writes,
             "Decide whether two subjects are one person. Audited, can be undone.",
             example: PersonDecisionRequest(first: 17, second: 256, decision: "link", basis: exampleBasis),
             answer: .one(DecisionAnswer.self)))
     package static let sortPersons = Operation(
         "sortPersons",
         .post(
-            "/v1/persons/sortings", .operatorCentre,
+            "/v1/persons/sortings", .operatorCentre, .writes,
             "Resolve a whole group of possible duplicates at once. Audited, can be undone.",
             example: PersonSortRequest(persons: [[12, 15], [18]], basis: exampleBasis),
             answer: .one(DecisionAnswer.self)))
     package static let partCards = Operation(
         "partCards",
         .post(
-            "/v1/persons/parts", .operatorCentre,
+            "/v1/persons/parts", .operatorCentre, .writes,
             "Reassign cards that name the wrong person, or undo this. Audited.",
             example: CardPartRequest(records: ["2026/00000123"], subject: 12, about: 18, basis: exampleBasis),
             answer: .one(DecisionAnswer.self)))
@@ -216,7 +241,7 @@ extension Operation {
     package static let reviewCandidate = Operation(
         "reviewCandidate",
         .post(
-            "/v1/persons/reviews", .operatorCentre,
+            "/v1/persons/reviews", .operatorCentre, .writes,
             "Mark a pair of similar records as checked or rejected. Audited.",
             example: CandidateReviewRequest(
                 first: "2026/00000123", second: "2026/00000456", verdict: "rejected", basis: exampleBasis),
@@ -224,7 +249,7 @@ extension Operation {
     package static let listAccounts = Operation(
         "listAccounts",
         .get(
-            "/v1/accounts", .centre, "List entries of the national registers.",
+            "/v1/accounts", .centre, "List entries of the national registers.", traits: [.isList, .skipsDamage],
             query: [
                 .optional("type", "Only this register type, such as 3."),
                 .optional("state", "Only entries in this state, such as ACCU."),
@@ -246,7 +271,8 @@ extension Operation {
     package static let countAccounts = Operation(
         "countAccounts",
         .get(
-            "/v1/accounts/count", .centre, "Count the open entries of each national register.", traits: [.isLong],
+            "/v1/accounts/count", .centre, "Count the open entries of each national register.",
+            traits: [.isLong, .isCountedByFollowers],
             query: [
                 .flag("derivation", "include derived_percent while the registers are being recomputed.")
             ],
@@ -259,7 +285,7 @@ extension Operation {
     package static let startAccountsCheck = Operation(
         "startAccountsCheck",
         .post(
-            "/v1/accounts/check", .operatorHere,
+            "/v1/accounts/check", .operatorHere, .writes,
             "Start a background check that recomputes all registers and compares them with the stored ones.",
             traits: [.needsCentre, .needsNoLeader, .isLong],
             answer: .one(AccountsCheckAnswer.self)))
@@ -286,6 +312,7 @@ extension Operation {
         "listFindings",
         .get(
             "/v1/findings", .centre, "List records that break a rule, with open and withdrawn findings.",
+            traits: [.isList, .skipsDamage, .hasLocalMode],
             query: findingFilter + [
                 .flag("held", "the open findings that this territory has received. Works offline.")
             ], answer: .list(FindingAnswer.self)))
@@ -293,7 +320,7 @@ extension Operation {
         "listReconciliation",
         .get(
             "/v1/reconciliation", .centre, "List missing, miscounted and overdue cards.",
-            traits: [.isLong],
+            traits: [.isLong, .isCountedByFollowers],
             query: findingFilter, answer: .list(FindingAnswer.self)))
     package static let listPunctuality = Operation(
         "listPunctuality",
@@ -310,7 +337,7 @@ extension Operation {
         .get(
             "/v1/punctuality/{code}", .centre,
             "Draw a random sample of a sender's cards in a period, for an audit of the sender.",
-            traits: [.isLong],
+            traits: [.isLong, .skipsDamage],
             query: [.required("period", "A period: 2026-03, 2026-Q1, 2026-H1 or 2026."), .limit],
             answer: .one(RecordListAnswer.self)))
     package static let listReports = Operation(
@@ -329,11 +356,14 @@ extension Operation {
     package static let runReport = Operation(
         "runReport",
         .get(
-            "/v1/reports/{form}", .centre, "Compute a report for a period.", traits: [.isLong],
+            "/v1/reports/{form}", .centre, "Compute a report for a period.", traits: [.isLong, .isCountedByFollowers],
             query: [
-                .required(
+                .optional(
                     "period",
-                    "2026-03, 2026-Q1, 2026-H1, 2026; 2026-9M is January to September; 2025-12..2026-11 is a series."),
+                    """
+                    2026-9M is January to September; 2026-03, 2026-Q1, 2026-H1, 2026; 2025-12..2026-11 and \
+                    2025-9M,2026-9M are series. Default: the newest official period that has ended.
+                    """),
                 .optional("indicator", "Only this indicator, such as 1M.01."),
                 .optional("territory", "Only statistics of this territory."),
                 .optional("section", "Also compute this section of the form, such as 1. Needs a single period."),
@@ -355,8 +385,9 @@ extension Operation {
     package static let placeReport = Operation(
         "placeReport",
         .post(
-            "/v1/reports/{form}/place", .operatorCentre,
-            "Publish (file) a report for a finished period, or a revision of it. Centre only.", traits: [.isLong],
+            "/v1/reports/{form}/place", .operatorCentre, .writes,
+            "Publish (file) a report for a finished period, or a revision of it. Needs the centre.",
+            traits: [.isLong, .commitsFigures],
             example: ReportPlaceRequest(period: "2026-03", note: "", act: exampleAct),
             answer: .one(ReportRunAnswer.self), status: 201))
     package static let feedFacts = Operation(
@@ -364,7 +395,7 @@ extension Operation {
         .get(
             "/v1/feed", .operatorHere,
             "Export pseudonymised card data, without names or case numbers, for PostgreSQL or ClickHouse.",
-            traits: [.needsCentre, .needsNoLeader, .isLong],
+            traits: [.needsCentre, .needsNoLeader, .isLong, .recordsDelivery],
             query: [
                 .required("database", "A name for the database. It determines the pseudonyms of persons there."),
                 .optional("after", "The value of next in the previous page."),

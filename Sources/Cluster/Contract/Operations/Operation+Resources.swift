@@ -4,11 +4,13 @@ extension Operation {
         "listResources",
         .get(
             "/v1/resources", .centre, "List the connected resources of the information exchange.",
+            traits: [.needsNoRecords],
             answer: .one(ResourcesAnswer.self)))
     package static let connectResource = Operation(
         "connectResource",
         .post(
-            "/v1/resources", .operatorCentre, "Set the HTTPS address and the CA of a listed resource. Centre only.",
+            "/v1/resources", .operatorCentre, .writes,
+            "Set the HTTPS address and the CA of a listed resource. Needs the centre.", traits: [.needsNoRecords],
             example: ResourceConnectRequest(
                 resource: "VEHICLES", record: "2026/00000017", url: "https://vehicles.example.kz/esep",
                 authority: "-----BEGIN CERTIFICATE-----…", act: exampleAct),
@@ -16,7 +18,8 @@ extension Operation {
     package static let disconnectResource = Operation(
         "disconnectResource",
         .post(
-            "/v1/resources/{code}/disconnect", .operatorCentre, "Stop calling a resource. Centre only.",
+            "/v1/resources/{code}/disconnect", .operatorCentre, .writes, "Stop calling a resource. Needs the centre.",
+            traits: [.needsNoRecords],
             example: ResourceDisconnectRequest(act: exampleAct), answer: .one(ResourcesAnswer.self)))
 }
 

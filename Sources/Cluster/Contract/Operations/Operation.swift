@@ -13,17 +13,20 @@ package struct Operation: Sendable {
     package static let sections: [(title: String, operations: [Operation])] = [
         ("Documents and records", records), ("Proceedings", proceedings),
         ("Persons and accounts", subjects), ("Personal data", personal), ("Rights of persons", rights),
-        ("Held cards", held), ("Findings and reports", reports), ("Queries", queries),
+        ("Held cards", held), ("Standings", standings),
+        ("Findings and reports", reports), ("Queries", queries),
         ("Officers", officers), ("Senders, bodies, editions and rules", acts), ("Catalogue", catalogue),
         ("Nodes and the centre's group", nodes), ("Proofs for auditors", proofs), ("Bundles", bundles),
     ]
 
     package static let all = sections.flatMap(\.operations)
 
-    /// Operations whose answers rest on the stored records. They are incomplete while the centre cannot read one.
-    package static let readingRecords = Set(records + proceedings + subjects + personal + rights + reports).union(
-        queries + held)
-    /// Header field that marks such an answer. Lists and files have no place for a member.
+    /// True if the operation only reads, so that a caller can repeat it after any failure.
+    package var isRead: Bool { row.effect == .reads }
+
+    package func has(_ trait: OperationRow.Trait) -> Bool { row.traits.contains(trait) }
+
+    /// Header field that marks an answer which can lack records. Lists and files have no place for a member.
     package static let incompleteField = "Esep-Incomplete"
     /// Value of that field at a territory's node that still lacks records of its territory.
     package static let rebuildingMark = "rebuilding"

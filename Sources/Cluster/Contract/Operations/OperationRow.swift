@@ -15,10 +15,21 @@ package struct OperationRow: Sendable {
         case centre
         /// The node that is asked, and only on its own socket: access to the socket makes an operator.
         case operatorHere
-        /// The centre's leader, and only on the socket of one of the centre's nodes.
+        /// The centre's leader, on the socket of one of the centre's nodes. A territory forwards the request only for
+        /// an officer (`Operation.isForwarded`).
         case operatorCentre
 
         package var isOperators: Bool { self == .operatorHere || self == .operatorCentre }
+    }
+
+    /// Change that a request makes. It decides whether the request may be repeated after a failure.
+    package enum Effect: Hashable, Sendable {
+        /// Stores at most an audit log entry or a note of delivery, so it may be repeated after any failure.
+        case reads
+        /// May be repeated only if the node has answered that it did nothing.
+        case writes
+        /// Never repeated, because even a failed attempt can use up an approval or a TOTP code.
+        case writesOnce
     }
 
     package enum Trait: Hashable, Sendable {
@@ -27,12 +38,45 @@ package struct OperationRow: Sendable {
         /// Answered by each node of the centre from its own files. Other operations read or write the newest committed
         /// state, which only the leader knows.
         case needsNoLeader
-        /// Refused by a territory, which does not forward the request either.
+        /// Not answered by a territory, which forwards the request only for an officer (`Operation.isForwarded`).
         case needsCentre
         /// Forwarded to the centre if a territory's node does not have the record.
         case isAlsoAtCentre
         /// Reads whole tables or logs. Few such operations run at the same time.
         case isLong
+        /// Can open thousands of records, so it does not share threads with short requests.
+        case isList
+        /// Checks whether a person or a vehicle is wanted, and waits only for other checks.
+        case isCheck
+        /// Shows the state of a node or the cluster, on threads of its own.
+        case isMonitoring
+        /// Records its progress or its delivery, so it is completed even if the client leaves.
+        case recordsDelivery
+        /// Omits a damaged record and names it, instead of failing.
+        case skipsDamage
+        /// Complete even while the node lacks a record or cannot read one. Other answers are then marked incomplete.
+        case needsNoRecords
+        /// Answered by the leader, which knows the state of all nodes, and without a leader by the node that is asked.
+        case prefersLeader
+        /// Served by any member of the centre. The handler needs only replicated state and `CentreActs`, and audits no
+        /// individual person.
+        case isCountedByFollowers
+        /// Forwarded by a territory if the record is not its own, or if only the centre may make the change.
+        case isAmendment
+        /// Served to officers only by a territory's node.
+        case needsTerritory
+        /// Requested only on a machine of the centre, even by an officer.
+        case isNeverForwarded
+        /// Answered from a territory's own cards if the centre is unavailable.
+        case fallsBackToOwnCards
+        /// Lets the caller choose a territory's own data.
+        case hasLocalMode
+        /// Served to officers while the centre recovers: monitoring, and the bundles that bring lost decisions back.
+        case isOpenDuringRecovery
+        /// Commits counted figures, so its approval is neither requested nor used up during a derivation.
+        case commitsFigures
+        /// Refused with status 429 after too many attempts.
+        case isThrottled
     }
 
     /// Content of a request or of an answer.
@@ -83,6 +127,7 @@ package struct OperationRow: Sendable {
     /// `{number}` stands for a provisional or confirmed number, with its slashes.
     package var path: String
     package var scope: Scope
+    package var effect: Effect
     package var traits: Set<Trait>
     package var summary: String
     package var query: [Parameter]
@@ -100,19 +145,21 @@ package struct OperationRow: Sendable {
         answer: Content
     ) -> OperationRow {
         OperationRow(
-            method: .get, path: path, scope: scope, traits: traits, summary: summary, query: query, request: nil,
+            method: .get, path: path, scope: scope, effect: .reads, traits: traits, summary: summary, query: query,
+            request: nil,
             answer: answer, status: 200, requestBytes: Limits.requestBytes)
     }
 
     /// - Parameter example: example of the request. It gives the type of the request, too.
     static func post(
-        _ path: String, _ scope: Scope, _ summary: String, traits: Set<Trait> = [], query: [Parameter] = [],
+        _ path: String, _ scope: Scope, _ effect: Effect, _ summary: String, traits: Set<Trait> = [],
+        query: [Parameter] = [],
         request: Content? = nil, example: (any DescribedValue & ContractValue)? = nil, answer: Content,
         status: Int = 200,
         requestBytes: Int = Limits.requestBytes
     ) -> OperationRow {
         OperationRow(
-            method: .post, path: path, scope: scope, traits: traits, summary: summary, query: query,
+            method: .post, path: path, scope: scope, effect: effect, traits: traits, summary: summary, query: query,
             request: request ?? example.map { .one(type(of: $0)) }, example: example?.json, answer: answer,
             status: status, requestBytes: requestBytes)
     }

@@ -19,8 +19,9 @@ extension NodeConfiguration {
             "The centre has the log of author \(author), which \(copy) continues. This node lacks that log, because it "
                 + "joined without --rebuild, beside that node. Nothing was changed.",
             remedy: """
-                Join a new node in an empty directory with `esep node join --replace \(other.name)`. Then run \
-                `esep node adopt` for the new node, before its first start.
+                Join a new node in an empty directory with `esep node join --rebuild`. Then run \
+                `esep node adopt` for the new node, before its first start. If the territory's other nodes must stay, \
+                join with `esep node join --replace \(other.name)` instead.
                 """, field: "copy")
     }
 

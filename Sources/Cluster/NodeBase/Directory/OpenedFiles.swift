@@ -49,7 +49,8 @@ package struct OpenedFiles: Sendable {
         let versions = UsedVersions(directory: directory, configuration: configuration)
         try versions.check()
         if !isReadOnly { versions.noteProgram() }
-        let secret = try operatorsSecret(directory, file: options.secretFile ?? configuration.secretFile)
+        let secretFile = options.secretFile ?? directory.secretFile(configured: configuration.secretFile)
+        let secret = try operatorsSecret(directory, file: secretFile)
         return try NodeError.translating { () throws(StorageError) in
             let keyring = try Keyring(
                 path: directory.keyring, slot: directory.epochSlot, owner: configuration.owner, secret: secret,

@@ -69,7 +69,7 @@ package struct Drafter {
 
     package init(law: NationLaw, sealer: BlockSealer, blind: BlindIndexKey, territory: String?) {
         checker = Checker(catalogue: law.catalogue)
-        let senders = SenderChecking(senders: law.senders, own: territory ?? AuthorName.centre.place)
+        let senders = SenderChecking(law: law, own: territory ?? AuthorName.centre.place)
         self.senders = senders
         // A territory also accepts documents of the closed bodies whose regions belong to it now.
         context = CheckContext(
@@ -172,7 +172,7 @@ package struct Drafter {
     ///   - opening: entry that opened the record, if an officer has chosen the record by its number.
     ///   - onlyNames: true if texts lose or regain a person, and nothing else changes. The texts of cancelled records
     ///     can name a person, too.
-    ///   - restores: true to undo the record's cancellation.
+    ///   - restores: true to undo the record's cancellation, or to reject a held one.
     package mutating func correct(
         _ document: CheckedDocument, target: RecordID, record: ShownRecord,
         earlier: [Dot: [Dot]] = [:], opening: LogAddress? = nil, onlyNames: Bool = false, restores: Bool = false
@@ -183,9 +183,9 @@ package struct Drafter {
                     code: "V011", path: "supersedes",
                     message: Labels(en: "the record is cancelled", kk: "жазба жойылған", ru: "запись аннулирована"),
                     remedy: Labels(
-                        en: "submit the document again with a new id",
-                        kk: "құжатты жаңа нөмірмен қайта тапсырыңыз",
-                        ru: "передайте документ заново под новым номером"))
+                        en: "submit the document again with a new id, or have an officer restore the record",
+                        kk: "құжатты жаңа нөмірмен қайта тапсырыңыз не қызметкерден жазбаны қалпына келтіруді сұраңыз",
+                        ru: "передайте документ заново под новым номером или попросите сотрудника восстановить запись"))
             ])
         }
         let (seen, dating) = record.seen(by: document, isOfSender: opening == nil)
@@ -203,10 +203,12 @@ package struct Drafter {
         // No rule may prevent a redaction.
         let isJudged = !onlyNames && !restores
         if isJudged, let problem = seen.problemOfIneffective(plan) { return .refused([problem]) }
+        let rejects = restores && !seen.view.isCancelled && !seen.documents.cancellationRequests.isEmpty
+        let undoing: [Change] = restores && !rejects ? [.restore] : []
         var writes: [Write]
         do {
             writes = try plan.writes(
-                adding: notes(of: document).map { Change.add($0.field, $0.value) } + (restores ? [.restore] : []))
+                adding: notes(of: document).map { Change.add($0.field, $0.value) } + undoing)
         } catch {
             return .refused([Problem(error, of: document.kind)])
         }
@@ -214,6 +216,7 @@ package struct Drafter {
         if !restores, plan.omitted.isEmpty, seen.isUnchanged(by: document.changes, wholeLists: plan.wholeLists) {
             writes = seen.markingNoEffect(writes)
         }
+        if restores { writes = seen.endingCancellation(rejects ? seen.markingNoEffect(writes) : writes) }
         writes = seen.listingSeen(after: writes, of: .correct, marks)
         let late = marks.isLate ? record.outcome(ofLate: document, writes) : nil
         document.warnings += dated.problems + seen.warnings(about: dated.document, plan, late: late)
@@ -255,21 +258,29 @@ package struct Drafter {
         return draft(document, act: .register, values: Values(values))
     }
 
-    /// - Parameter opening: entry that opened the record, if an officer has chosen the record by its number.
+    /// - Parameters:
+    ///   - opening: entry that opened the record, if an officer has chosen the record by its number.
+    ///   - isHeld: true if the cancellation waits for a supervisor (`HeldCancellation`).
     package mutating func cancel(
-        _ document: CheckedDocument, target: RecordID, record: ShownRecord?, opening: LogAddress? = nil
+        _ document: CheckedDocument, target: RecordID, record: ShownRecord?, opening: LogAddress? = nil,
+        isHeld: Bool = false
     ) -> Drafted {
+        let act: DocumentAct = isHeld ? .correct : .cancel
         var (document, writes) = (document, Array(Self.numbered(notes(of: document))))
         if let record {
             let (seen, marks) = record.seen(by: document, isOfSender: opening == nil)
-            writes = seen.listingSeen(after: writes, of: .cancel, marks)
+            if isHeld {
+                writes = seen.askingForCancellation(writes)
+                document.warnings.append(.heldCancellation(of: document.kind, in: document.edition))
+            }
+            writes = seen.listingSeen(after: writes, of: act, marks)
             if marks.isLate, let disputed = record.outcome(ofLate: document, writes).view.disputedCancellation {
                 document.warnings.append(.late(document.kind.field(disputed.field)?.path ?? ""))
             }
             if territory != nil { writes = record.names.added(to: writes) }
         }
         return draft(
-            document, act: .cancel, target: target, writes: writes + choice(of: opening, after: writes),
+            document, act: act, target: target, writes: writes + choice(of: opening, after: writes),
             values: writes.values)
     }
 
@@ -305,6 +316,7 @@ package struct Drafter {
             guard problem.severity == .warning else { return .refusedUnlessRepeated(document, problem) }
             warnings.append(problem)
         }
+        if act == .register, let warning = senders.holdWarning(of: document) { warnings.append(warning) }
         if senders.senders.requiresArticlePrefix, var problem = document.ambiguousArticle {
             problem.severity = .error
             return act == .register ? .refusedUnlessRepeated(document, problem) : .refused([problem])

@@ -415,6 +415,10 @@ extension NodeError {
             self.init(
                 .readOnly, "The disk is full, so the document was not stored.",
                 remedy: "Free some space, then submit the document again. The node needs no restart.")
+        case .readOnly(let reason) where SeatClosure(reason)?.isOfOffice == true:
+            self.init(
+                .readOnly, "This node stores no documents now, and this one was not stored: \(reason)",
+                remedy: Sentence(ProblemAnswer.closedOfficeRemedy))
         case .readOnly(let reason):
             self.init(
                 .readOnly, "This node stores no documents now, and this one was not stored: \(reason)",

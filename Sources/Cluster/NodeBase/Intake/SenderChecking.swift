@@ -2,6 +2,7 @@ import Contract
 import Foundation
 import Law
 import Records
+import StoreBase
 import Vault
 
 /// Check of a document's sender and signature against the register of senders that this node has (V002, V003).
@@ -9,12 +10,23 @@ struct SenderChecking: Sendable {
     let senders: SenderRegister
     /// Code of this node's body, which is the sender of corrections made here.
     let own: String
+    /// Law that has this register; nil to check as during setup.
+    var law: NationLaw?
 
     func standing(_ code: String) -> CheckContext.Standing {
         if senders.isCertified(code) { return .certified }
-        let isTaken = senders.takesUnregistered || code == own || senders.sender(code) != nil
+        let isTaken = senders.takesUnregistered || code == own || senders.sender(code)?.isRefused == false
         // The refusal of a twin comes later (`twinProblem`), and names the registered code.
         return isTaken || senders.twin(of: code) != nil ? .named : .unknown
+    }
+
+    /// Returns the warning for a new card that the centre will hold until its sender is registered.
+    func holdWarning(of document: CheckedDocument) -> Problem? {
+        guard let law, document.sender != own, let hold = law.senderHold(of: document.sender, on: document.kind)
+        else { return nil }
+        var warning = law.catalogue.problem(hold.code, path: hold.path, on: document.documentDay)
+        (warning.severity, warning.holds) = (.warning, .card)
+        return warning
     }
 
     /// Returns the error for a sender's code that only resembles a registered one.
@@ -56,9 +68,11 @@ struct SenderChecking: Sendable {
             return certificate.to < signed.day
                 ? .certificateEnded(certificate.to, isRefused: true) : .certificateNotValid
         case .ended(let certificate):
-            // The holder of an old key can write an old date. So an ended certificate is refused if the centre accepts
-            // only registered senders.
-            guard senders.takesUnregistered else { return .certificateEnded(certificate.to, isRefused: true) }
+            // The holder of an old key can write an old date. So an ended certificate is refused once only the cards of
+            // registered senders count.
+            guard senders.takesUnregistered, law?.isInSetup != false else {
+                return .certificateEnded(certificate.to, isRefused: true)
+            }
             return Self.isSigned(signed, by: certificate)
                 ? .certificateEnded(certificate.to, isRefused: false) : .wrong
         case .good(let certificate): return Self.isSigned(signed, by: certificate) ? .good : .wrong
@@ -71,6 +85,10 @@ struct SenderChecking: Sendable {
         else { return false }
         return key.verifies(signature, over: signed.canonical)
     }
+}
+
+extension SenderChecking {
+    init(law: NationLaw, own: String) { self.init(senders: law.senders, own: own, law: law) }
 }
 
 /// Base64 with padding (RFC 4648 §4), the form of signatures in documents.

@@ -63,10 +63,11 @@ package struct ExpiryWarning: Hashable, Sendable {
         // A program changes to its newest token, so an earlier one for the same sender may end.
         let newest = Dictionary(officer.tokens.map { ($0.sender, $0.to) }) { max($0, $1) }
         return newest.filter { isNear($0.value, today) }.sorted { $0.key < $1.key }.map { sender, last in
-            ExpiryWarning(
+            let use = sender.isEmpty ? "`esep feed`" : sender
+            return ExpiryWarning(
                 kind: .token,
                 sentence: """
-                    The last day of the token of \(officer.login) for \(sender) is \(last.text): \
+                    The last day of the token of \(officer.login) for \(use) is \(last.text): \
                     `esep officer token` issues the next one.
                     """)
         }

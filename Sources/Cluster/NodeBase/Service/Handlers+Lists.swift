@@ -2,17 +2,11 @@ import Contract
 import Storage
 
 extension Handlers {
-    /// Operations that go on after a damaged record.
-    private static let lists: Set<Contract.Operation> = [
-        .listRecords, .searchRecords, .findPlate, .listUnsent, .listFindings, .listDiscrepancies, .listProceedings,
-        .listAccounts, .listQueryCards, .sampleRecords, .showDesk, .describeRecords, .listLimitations, .listHeld,
-    ]
-
     /// Answers a call, and names the damaged records that a list has omitted. The response must show them.
     package func answerSkippingDamage(
         _ call: ServiceCall
     ) async throws(NodeError) -> (answer: Answer, unreadable: [String]) {
-        guard Self.lists.contains(call.operation) else { return (try await answer(call), []) }
+        guard call.operation.has(.skipsDamage) else { return (try await answer(call), []) }
         let skipped = SkippedRecords()
         let result = await SkippedRecords.$current.withValue(skipped) { () async -> Result<Answer, NodeError> in
             do throws(NodeError) { return .success(try await answer(call)) } catch { return .failure(error) }

@@ -42,5 +42,8 @@ package enum Answer: Sendable {
 extension NodeError {
     package static let centreOnly = NodeError(
         .wrongRole, "Only a node of the centre can do this. Nothing was changed.",
-        remedy: "Give --data or --address of a node of the centre.")
+        remedy: """
+            Give --data or --address of a node of the centre. A territory forwards most such requests of officers who \
+            have signed in.
+            """)
 }

@@ -10,6 +10,7 @@ extension NodeError {
             isDefinite: isDefinite, words: words)
         problem.firstHalves = firstHalves
         problem.approval = approval
+        problem.forOfficer = forOfficer
         return problem
     }
 }

@@ -61,6 +61,8 @@ package struct NodeError: Error, Hashable, Sendable {
     package var firstHalves: [OfficerSecretsAnswer] = []
     /// Number of the stored request that waits for a second officer.
     package var approval: UInt64?
+    /// Facts about the applicant, if a certificate is refused.
+    package var forOfficer: ApplicantRemarks?
 
     package init(
         _ code: Code, _ sentence: Sentence, remedy: Sentence = "", field: String = "", isDefinite: Bool = true,

@@ -6,7 +6,7 @@ package struct KnownOfficer: Hashable, Sendable {
     package var role: OfficerRole
     /// Territory of the officer; empty for an officer of the centre.
     package var territory: String
-    /// The only sender whose documents the caller may submit; nil unless the caller is an agency's program.
+    /// The only sender whose documents the caller may submit; empty for an analyst's token, and nil without a token.
     package var sender: String?
     /// Last day of the token or client certificate with which the caller asks, if it is near, such as `2027-06-30`.
     package var lastDay: String?
@@ -39,6 +39,10 @@ package protocol OfficerService: Sendable {
     /// True if every caller must be an officer. Until a decision says so, the system account on the node's own socket
     /// may use every operation.
     var areRequired: Bool { get }
+    /// True until a decision ends the cluster's setup.
+    var isInSetup: Bool { get }
+    /// True if the system account may register documents here, because this territory has no registrar yet.
+    var letsSystemAccountRegister: Bool { get }
     /// True if the nation has at least one officer.
     var exist: Bool { get }
     /// True if this node knows an officer by a client certificate. Only then are clients asked for one, because a

@@ -1,12 +1,16 @@
 package import Contract
 package import Law
 import Records
+import StoreBase
 
 /// Parts of a record that do not count.
 extension ReadRecord {
     /// The holds of the open findings. Until the centre has all documents, also those that it will raise.
     package var holds: [Hold] {
-        let open = findings.filter { finding in catalogue.editions.contains { $0.holdingCodes.contains(finding.code) } }
+        let open = findings.filter { finding in
+            catalogue.editions.contains { $0.holdingCodes.contains(finding.code) }
+                || Hold.senderCodes.contains(finding.code)
+        }
         guard !open.isEmpty || hasUnjudgedDocuments, documents[0].entry.act != .zero, !merged.isCancelled else {
             return []
         }
@@ -16,9 +20,17 @@ extension ReadRecord {
         let kind = edition.kind(kind.code) ?? kind
         let raised = open.compactMap {
             edition.hold(code: $0.code, path: $0.path, in: values, of: kind, received: received)
+                ?? Hold(senderCode: $0.code, on: kind)
         }
-        let expected = hasUnjudgedDocuments ? edition.holds(in: values, of: kind, received: received) : []
+        var expected = hasUnjudgedDocuments ? edition.holds(in: values, of: kind, received: received) : []
+        if hasUnjudgedDocuments, let senderHold { expected.append(senderHold) }
         return (raised + expected).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
+    }
+
+    /// The officers' cancellations that wait for a supervisor.
+    package var heldCancellations: [ReadDocument] {
+        let requests = documents.cancellationRequests
+        return requests.isEmpty || merged.isCancelled ? [] : requests
     }
 
     /// Returns values of this record without the held ones. A hold of the card or of a reference removes none.
@@ -53,5 +65,14 @@ extension ReadRecord {
             mark.values = rendering.fields(Self.grouped(values.map { ($0.field, $0.value) }), kind: kind.code)
         }
         return mark
+    }
+}
+
+extension Problem {
+    static func heldCancellation(of kind: CardKind, in edition: Edition) -> Problem {
+        var problem = edition.problem(
+            HeldCancellation.code, path: kind.field(role: .act)?.path ?? "", severity: .warning)
+        problem.holds = .value
+        return problem
     }
 }

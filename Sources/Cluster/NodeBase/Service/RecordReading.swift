@@ -71,7 +71,7 @@ package struct AuthorName: Sendable {
     }
 
     package static let centreNumber: UInt32 = AuthorNumber.centre.number
-    package static let centre = AuthorName(place: "centre", seat: 1)
+    package static let centre = AuthorName(place: NationLaw.centreCode, seat: 1)
 }
 
 /// Record that was read from its entries. Merges them and describes the record for answers.
@@ -83,6 +83,8 @@ package struct ReadRecord {
     package var kind: CardKind
     /// Sender that opened the record, if no act has registered this sender; otherwise nil.
     let unregisteredSender: String?
+    /// Hold that the centre will raise because of the sender, if the card has not reached it yet.
+    let senderHold: Hold?
     package let edition: Edition
     let catalogue: Catalogue
     /// Day on which the centre accounted the record; nil at a territory.
@@ -171,6 +173,10 @@ package struct ReadRecord {
         let sender = first.entry.sender
         let isKnown = law.senders.sender(sender) != nil || names.values.contains { $0.place == sender }
         unregisteredSender = isKnown ? nil : sender
+        senderHold = isKnown || confirmed != nil ? nil : law.senderHold(of: sender, on: kind)
+        // The documents prove this finding and its end, also while the centre is out of reach.
+        self.findings.removeAll { $0.code == HeldCancellation.code }
+        if !heldCancellations.isEmpty { self.findings.append(.heldCancellation(of: kind, in: edition)) }
     }
 
     /// The record without the content of its blocks, except for numbers of cases and acts.
@@ -320,7 +326,8 @@ package struct ReadRecord {
             let writes = document.entry.writes + document.openedWrites
             let reason = writes.first { kind.field($0.field)?.role == .correctionReason }?.value
             var line = HistoryAnswer(
-                act: document.entry.act.word, number: provisional(of: document), author: place(of: document.at.author),
+                act: (document.entry.asksForCancellation ? DocumentAct.cancel : document.entry.act).word,
+                number: provisional(of: document), author: place(of: document.at.author),
                 sender: document.entry.sender, document: document.entry.document,
                 at: Moments.text(milliseconds: document.stamp.milliseconds), isClockSuspect: document.isSuspect,
                 reason: reason?.plainText ?? "",

@@ -73,7 +73,8 @@ extension RecordListAnswer.Line {
 extension Problem {
     package func answer(in language: Language) -> DocumentProblemAnswer {
         // Programs that know no holds show the remedy, too.
-        let consequence = holds.map { $0.consequence[language] + "; " } ?? ""
+        // No correction releases a cancellation, and its remedy says so.
+        let consequence = code == HoldMark.cancellationCode ? "" : holds.map { $0.consequence[language] + "; " } ?? ""
         return DocumentProblemAnswer(
             code: code, field: path, message: message[language], remedy: consequence + remedy[language],
             holds: holds?.rawValue)

@@ -11,9 +11,9 @@ package struct BackupCheck {
     package struct Verdict: Sendable {
         package var head: BackupHead
         package var place: String
-        /// Fault; nil if the backup can be restored.
+        /// Fault; nil if the check found none.
         package var fault: String?
-        /// Reason why only the bytes were compared; nil if the database was checked, now or before it was packed.
+        /// Reason why a check with keys has left out the database; otherwise nil.
         package var unchecked: String?
     }
 
@@ -28,13 +28,15 @@ package struct BackupCheck {
     package init(_ path: String, key: String?, keys: String?, scratch: String? = nil) throws(NodeError) {
         folder = BackupFolder(path)
         self.scratch = scratch
-        _ = try folder.owner()
+        let owner = try folder.owner()
         guard let key, let keys else {
             opening = nil
             return
         }
         let secret = try BackupKey.readSecret(key)
-        opening = (secret, try OpenedKeys(keys, with: secret))
+        let opened = try OpenedKeys(keys, with: secret)
+        try opened.file.requireOwner(owner)
+        opening = (secret, opened)
     }
 
     /// Returns a verdict for each backup, ascending, and the names of those whose heads cannot be read.
@@ -59,12 +61,14 @@ package struct BackupCheck {
                     if intact[number] == nil { intact[number] = isIntact(source) }
                 }
                 try comparePieces(of: head, place, suspect: Set(intact.filter { !$0.value }.keys))
-                verdict.unchecked = head.isOfCheckedStore ? nil : "the database was not checked"
                 if let opening {
                     let begun = done
                     let backup = try OpenedBackup(head, in: folder, with: opening.secret, opening.keys.sealing)
                     verdict.unchecked = try read(backup) { progress(begun + $0, total) }
                     verdict.fault = opening.keys.lack(for: backup.content).map { "\(opening.keys.file.path) \($0)." }
+                    if verdict.fault == nil, !opening.keys.areComplete(for: backup.content) {
+                        verdict.fault = "\(opening.keys.file.path) can lack later passwords and keys of bundles."
+                    }
                 }
             } catch {
                 verdict.fault = error.sentence.text

@@ -146,7 +146,7 @@ package struct BackupFolder: Sendable {
         return found
     }
 
-    private static func number(_ name: String) -> UInt32? {
+    static func number(_ name: String) -> UInt32? {
         let parts = name.split(separator: "-", maxSplits: 1)
         guard parts.count == 2, parts[0].count >= 6, Day(text: String(parts[1].prefix(10))) != nil else { return nil }
         return UInt32(parts[0])

@@ -13,6 +13,8 @@ struct BackupOrder: Sendable {
     let keysFolder: String?
     /// Number of backups that remain; nil to delete none.
     let keep: Int?
+    /// True if the operator accepts a backup that no backup of the keys opens.
+    private let acceptsNoKeys: Bool
 
     init(_ request: BackupRequest, _ files: OpenedFiles) throws(NodeError) {
         let own = files.directory.root.path
@@ -51,8 +53,37 @@ struct BackupOrder: Sendable {
         folder = BackupFolder(request.to)
         keysFolder = request.keysTo
         keep = request.keep.map { Int($0) }
-        try Self.checkDisks(of: request, owner, LastBackup.load(files.directory), note: files.directory.lastBackup)
+        acceptsNoKeys = request.withoutKeys ?? false
+        let last = LastBackup.load(files.directory)
+        try Self.checkDisks(of: request, owner, last, note: files.directory.lastBackup)
+        let mark: KeyringFingerprint
+        do {
+            mark = try files.keyMark()
+        } catch {
+            throw error as? NodeError ?? (error as? StorageError).map { NodeError($0) } ?? NodeError(.inner, "\(error)")
+        }
+        try requireKeys(last, for: mark)
         try folder.claim(for: owner)
+    }
+
+    /// Returns why the last backup of the keys would not open data with this mark; nil if it would.
+    func lack(of keys: LastBackup.Keys?, for mark: KeyringFingerprint) -> String? {
+        guard let keys else { return "The keys of this node were never backed up" }
+        guard keys.mark == mark.text else { return "The last backup of the keys lacks later keys or passwords" }
+        guard let head = try? KeysFile(keys.place).head, head.owner.mark == owner.mark else {
+            return "The last backup of the keys, \(keys.place), cannot be read"
+        }
+        // A restore opens the data and the keys with one private key.
+        return head.publicKey == Hex.encode(publicKey) ? nil : "The last backup of the keys has another public key"
+    }
+
+    /// Throws if nothing could restore a backup of data with this mark, unless the operator accepts that.
+    func requireKeys(_ last: LastBackup, for mark: KeyringFingerprint) throws(NodeError) {
+        guard keysFolder == nil, !acceptsNoKeys, let lack = lack(of: last.keys, for: mark) else { return }
+        throw NodeError(
+            .refused, "\(lack), so nothing could restore this backup. Nothing was written.",
+            remedy: "Add --keys-to with a folder on another medium. Or accept a backup without keys: --without-keys.",
+            field: "keys_to")
     }
 
     /// Throws if a folder that held the last backup holds none. If its disk is not mounted, the backup would go to the

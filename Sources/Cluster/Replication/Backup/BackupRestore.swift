@@ -27,6 +27,8 @@ package struct BackupRestore {
         package var keysMadeAt: String
         /// Faults that the restored node will have.
         package var lacks: [String]
+        /// True if a fault is a loss that the cluster does not repair by itself.
+        package var isIncomplete: Bool
     }
 
     private let backup: OpenedBackup
@@ -47,20 +49,20 @@ package struct BackupRestore {
         let content = try folder.content()
         let head = try Self.choice(content, limit, path)
         let keys = try OpenedKeys(keysPath, with: secret)
-        guard keys.file.head.owner.mark == owner.mark else {
-            throw NodeError(
-                .refused,
-                "\(keys.file.path) holds the keys of \(keys.file.head.owner.node), and these are the backups of "
-                    + "\(owner.node). Nothing was changed.",
-                remedy: "Give the keys of \(owner.node).", field: "keys")
-        }
+        try keys.file.requireOwner(owner)
         let backup = try OpenedBackup(head, in: folder, with: secret, keys.sealing)
         let last = content.backups.last
+        // The time of an unreadable backup is unknown, so it can be within the limit unless a readable one precedes it.
+        let next = content.backups.first { $0.number > head.number }?.number ?? .max
+        let unread = content.damaged.filter { BackupFolder.number($0).map { $0 > head.number && $0 < next } ?? false }
         choice = Choice(
             head: head, place: "\(path)/\(try folder.name(of: head.number))",
             newest: last?.number == head.number ? nil : last,
             keysMadeAt: Moments.text(milliseconds: keys.file.head.moment),
-            lacks: Self.faults(of: keys, for: backup))
+            lacks: Self.faults(of: keys, for: backup)
+                + unread.map { "The later backup \($0) is skipped, because its head cannot be read." },
+            isIncomplete: !unread.isEmpty || backup.content.behindSince != nil
+                || !keys.missingAuthors(of: backup.content).isEmpty || !keys.areComplete(for: backup.content))
         try Self.checkKeys(keys, for: backup.content) { [keys] in
             content.backups.last { head in
                 let data = try? OpenedBackup(head, in: folder, with: secret, keys.sealing)
@@ -157,6 +159,9 @@ package struct BackupRestore {
 
     // MARK: The new directory
 
+    /// The operator's secret in the backup of the keys.
+    package var secret: [UInt8]? { keys.files.first { $0.0 == KeysFile.secretName }?.1 }
+
     /// Writes the directory of the node.
     ///
     /// - Parameters:
@@ -169,7 +174,10 @@ package struct BackupRestore {
         progress: (UInt64, UInt64) -> Void = { _, _ in }
     ) throws(NodeError) -> String {
         let directory = NodeDirectory(path)
-        try Self.prepare(directory, secretFile)
+        // The secret usually survives the loss of the directory. Its file then serves, and outlives a failed restore.
+        let hasSecret = secretFile.map { secret != nil && (try? directory.read($0)) == secret } ?? false
+        let newSecretFile = hasSecret ? nil : secretFile
+        try Self.prepare(directory, newSecretFile)
         do throws(NodeError) {
             try checkSpace(directory)
             try NodeError.translated(SmallFile.replace(Self.mark(directory), with: []))
@@ -195,7 +203,7 @@ package struct BackupRestore {
             return next(directory, configuration)
         } catch {
             Self.clear(directory)
-            if let secretFile { unlink(secretFile) }
+            if let newSecretFile { unlink(newSecretFile) }
             throw error
         }
     }
@@ -284,6 +292,7 @@ package struct BackupRestore {
         for (name, bytes) in keys.files {
             let own = directory.root.appendingPathComponent(name).path
             let path = name == KeysFile.secretName ? secretFile ?? own : own
+            if path != own, SmallFile.exists(path) { continue }
             try NodeError.translated(SmallFile.replace(path, with: bytes))
         }
     }

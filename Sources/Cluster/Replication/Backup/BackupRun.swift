@@ -82,6 +82,9 @@ package struct BackupRun: Sendable {
         // The store's state is already pinned, so the current keys decrypt all of it.
         let replacements = try files.replacements()
         let mark = try files.keyring.mark(replacements: replacements)
+        // The keys can have changed during the check of the store.
+        try order.requireKeys(last, for: mark)
+        let isOpenedByLastKeys = order.lack(of: last.keys, for: mark) == nil
         try files.keyring.noteMark(mark)
         let facts = BackupWriter.Facts(
             owner: order.owner, configuration: try NodeConfiguration.load(directory),
@@ -92,20 +95,22 @@ package struct BackupRun: Sendable {
         let (head, path) = try writer.write(held.file, index: held.index, facts)
         // A rehearsal on another machine leaves its result beside the backups.
         let rehearsalWarning = RehearsalNote.take(from: order.folder, to: directory)
+        last.earlier = last.restorable
         last.data = LastBackup.Data(
             moment: held.moment, position: head.position, place: path, verified: SystemClock.wallMilliseconds,
             behindSince: held.behindSince)
-        if last.keys?.mark == mark.text { last.keys?.opens = held.moment }
+        if isOpenedByLastKeys { last.keys?.opens = held.moment }
         try last.save(directory)
-        answer.backup = last.answer
+        answer.backup = last.data?.answer
         (answer.bytes, answer.newBytes) = (head.bytes, head.newBytes)
         // Old data must not displace the backups that were made while the node was current.
         let keep = held.behindSince == nil && !held.isCutOff ? order.keep : nil
-        if let folder = order.keysFolder { try writeKeys(to: folder, keep: keep, &last) }
+        if let folder = order.keysFolder { try writeKeys(to: folder, keep: keep, opening: held.moment, &last) }
         answer.keys = last.keys?.place
         answer.keysMadeAt = last.keys.map { Moments.text(milliseconds: $0.moment) }
         let present = try files.keyMark()
-        answer.warnings = [last.keyWarning(present), last.behindWarning, rehearsalWarning].compactMap(\.self)
+        answer.warnings = [last.keyWarning(present) ?? last.keylessWarning, last.behindWarning, rehearsalWarning]
+            .compactMap(\.self)
         if held.isCutOff {
             answer.warnings.append(
                 "This member follows no leader, so the backup may be stale: the other members can have later data. "
@@ -116,14 +121,16 @@ package struct BackupRun: Sendable {
     }
 
     /// Backs up the keys after the data, so that they decrypt everything in it.
-    private func writeKeys(to folder: String, keep: Int?, _ last: inout LastBackup) throws {
+    ///
+    /// - Parameter moment: time of that data.
+    private func writeKeys(to folder: String, keep: Int?, opening moment: UInt64, _ last: inout LastBackup) throws {
         let (mark, now) = (try files.keyMark(), SystemClock.wallMilliseconds)
         let head = KeysFile.Head(
             owner: order.owner, moment: now, authors: try files.keyring.plantedAuthors(), publicKey: order.publicKey)
         let path = try KeysFile.write(try KeysFile.files(files), head, to: folder)
         let before = last.keys
         last.keys = LastBackup.Keys(
-            moment: now, place: path, mark: mark.text, oldest: before.map { $0.oldest ?? $0.moment },
+            moment: now, place: path, mark: mark.text, opens: moment, oldest: before.map { $0.oldest ?? $0.moment },
             oldestPlace: before.map { $0.oldestPlace ?? $0.place })
         try last.save(files.directory)
         if let keep { try KeysFile.prune(folder, of: order.owner.mark, keep: keep) }

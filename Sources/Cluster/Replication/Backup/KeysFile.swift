@@ -57,7 +57,7 @@ package struct KeysFile: Sendable {
         let image = try NodeError.translated(opened.keyring.image())
         do {
             let configuration = try NodeConfiguration.load(directory)
-            let secretFile = opened.givenSecretFile ?? configuration.secretFile ?? directory.secret
+            let secretFile = opened.givenSecretFile ?? directory.secretFile(configured: configuration.secretFile)
             let (slot, secret) = (try directory.read(directory.epochSlot), try directory.read(secretFile))
             do throws(EpochSlot.Failure) {
                 _ = try EpochSlot.open(slot, secret: secret)
@@ -217,6 +217,16 @@ package struct KeysFile: Sendable {
             let count = Int(String(decoding: bytes[..<end], as: UTF8.self)), count >= 0, end + 1 + count <= bytes.count
         else { return nil }
         return (bytes[(end + 1)...].prefix(count), bytes[(end + 1 + count)...])
+    }
+
+    /// Throws if the keys belong to another node than the backups. Its data would seem damaged.
+    func requireOwner(_ owner: BackupOwner) throws(NodeError) {
+        guard head.owner.mark != owner.mark else { return }
+        throw NodeError(
+            .refused,
+            "\(path) holds the keys of \(head.owner.node), and these are the backups of \(owner.node). "
+                + "Nothing was changed.",
+            remedy: "Give the keys of \(owner.node).", field: "keys")
     }
 
     func open(with secret: Secret) throws(NodeError) -> Files {

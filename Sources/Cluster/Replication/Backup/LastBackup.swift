@@ -14,6 +14,12 @@ package struct LastBackup: Codable, Hashable, Sendable {
         var verified: UInt64
         /// Time of the last entry if the node was behind its group; otherwise nil.
         var behindSince: UInt64?
+
+        var answer: LastBackupAnswer {
+            LastBackupAnswer(
+                madeAt: Moments.text(milliseconds: moment), position: position, place: place,
+                verified: Moments.text(milliseconds: verified))
+        }
     }
 
     struct Keys: Codable, Hashable, Sendable {
@@ -46,6 +52,8 @@ package struct LastBackup: Codable, Hashable, Sendable {
     }
 
     var data: Data?
+    /// Last backup before `data` that the keys open. It counts instead while they do not open `data`.
+    var earlier: Data?
     var keys: Keys?
     /// Damage that the last check found; nil after a check without findings.
     var damage: Damage?
@@ -53,7 +61,7 @@ package struct LastBackup: Codable, Hashable, Sendable {
     /// True if the file exists, but cannot be read. The next backup writes it again.
     private var isUnread = false
 
-    private enum CodingKeys: CodingKey { case data, keys, damage }
+    private enum CodingKeys: CodingKey { case data, earlier, keys, damage }
 
     package static func load(_ directory: NodeDirectory) -> LastBackup {
         do {
@@ -73,12 +81,18 @@ package struct LastBackup: Codable, Hashable, Sendable {
     /// Moment of the oldest known key backup, which decrypts all data that were destroyed since; 0 for none.
     var oldestKeys: UInt64 { keys.map { $0.oldest ?? $0.moment } ?? 0 }
 
-    var answer: LastBackupAnswer? {
-        data.map {
-            LastBackupAnswer(
-                madeAt: Moments.text(milliseconds: $0.moment), position: $0.position, place: $0.place,
-                verified: Moments.text(milliseconds: $0.verified))
-        }
+    /// True if no known backup of the keys opens the newest backup.
+    var isKeyless: Bool {
+        guard let data else { return false }
+        return keys.map { ($0.opens ?? $0.moment) < data.moment } ?? true
+    }
+
+    /// Newest backup that a backup of the keys opens. Only this one counts for the status and the alerts.
+    var restorable: Data? { isKeyless ? earlier : data }
+
+    package var keylessWarning: String? {
+        guard isKeyless else { return nil }
+        return "The newest backup does not count, because no known backup of the keys opens it. " + Self.keysRemedy
     }
 
     /// Days without a backup after which operators are warned.
@@ -92,10 +106,10 @@ package struct LastBackup: Codable, Hashable, Sendable {
         if isUnread {
             return "The last backup is unknown, because backup.json cannot be read. Make one: `esep backup create`."
         }
-        let days = (now - min(now, data?.moment ?? began)) / Self.millisecondsOfDay
+        let days = (now - min(now, restorable?.moment ?? began)) / Self.millisecondsOfDay
         guard days >= Self.patienceDays else { return behindWarning }
         let what =
-            data == nil
+            restorable == nil
             ? "This node has existed for \(days) days without a backup" : "The last backup is \(days) days old"
         return "\(what). Make one: `esep backup create`."
     }
@@ -127,7 +141,7 @@ package struct LastBackup: Codable, Hashable, Sendable {
 
     /// Returns the moment of the newest data that the last key backup decrypts; nil if it decrypts everything.
     func oldKeys(_ present: KeyringFingerprint) -> UInt64? {
-        guard let keys, keys.mark != present.text else { return nil }
+        guard let keys, keys.mark != present.text || isKeyless else { return nil }
         // Without a mark, a stored `opens` can have advanced past a CA rotation.
         return keys.mark == nil ? keys.moment : keys.opens ?? keys.moment
     }
@@ -136,7 +150,7 @@ package struct LastBackup: Codable, Hashable, Sendable {
 extension NodeStatusAnswer {
     /// Adds the last backup, and warnings if it is old or cannot be decrypted.
     package mutating func add(_ last: LastBackup, _ files: OpenedFiles) {
-        backup = last.answer
+        backup = last.restorable?.answer
         damage = last.damage?.answer
         if let warning = last.damage?.warning { warnings.append(warning) }
         do {
@@ -155,7 +169,7 @@ extension NodeStatusAnswer {
         // A node without any backup gets the warning above, after some days.
         guard last.data != nil else { return }
         do {
-            if let warning = last.keyWarning(try files.keyMark()) { warnings.append(warning) }
+            if let warning = last.keyWarning(try files.keyMark()) ?? last.keylessWarning { warnings.append(warning) }
         } catch {
             warnings.append("The keys of this node cannot be compared with their backup: \(error)")
         }

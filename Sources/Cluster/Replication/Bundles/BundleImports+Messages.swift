@@ -53,12 +53,48 @@ extension BundleImports {
         }
     }
 
+    /// Ends the log of a node whose bundle acknowledges the closure of its office.
+    func endDrainedLog(after frame: BundleFrame, officer: String) async throws(NodeError) {
+        let seat = try seated(frame.author)
+        guard seat.isClosing, let asked = try await requests(of: frame.author)?.said.asked,
+            asked.acknowledgesClosure(of: seat), try !awaitsEntries(of: asked.copies, at: seat)
+        else { return }
+        try await acts.commit(.drained, of: seat, officer: officer)
+    }
+
+    /// Accepts the log of a closed office's node again, if a frame brings entries of the node or announces some of its
+    /// partner.
+    ///
+    /// - Parameter last: last entry of the node in the frame; 0 for a frame with messages.
+    func resume(
+        _ seat: CentreSeat, through last: UInt64, _ said: BundleMessages?, officer: String
+    ) async throws(NodeError) {
+        guard seat.isResumable else { return }
+        let carries = try awaitsEntries(of: said?.asked.copies ?? [], at: seat)
+        if carries || last > seat.frontier { try await acts.commit(.resumed, of: seat, officer: officer) }
+    }
+
+    /// Returns true if a node holds entries of a partner that the centre lacks and still accepts.
+    private func awaitsEntries(of copies: [LogCopy], at seat: CentreSeat) throws(NodeError) -> Bool {
+        try NodeError.translated(store.seats()).others(beside: seat.author).contains { partner in
+            partner.isInUse && copies.contains { $0.author == partner.author.number && $0.last > partner.frontier }
+        }
+    }
+
     /// Returns what the operator must do after the import of a frame; empty if a receipt is not urgent.
     func advice(after frame: BundleFrame) async throws(NodeError) -> String {
         let seat = try seated(frame.author)
         guard let (_, said) = try await requests(of: frame.author) else { return "" }
         if seat.owesReport, said.asked.hello != nil, !seat.accepts(reportAnswering: said.asked.notice) {
             return Self.reportAdvice(seat)
+        }
+        if seat.isClosing {
+            let isOlder = said.greeting?.level.isOlder ?? false
+            let upgrade = isOlder ? "Install \(Release.software) at \(seat.name) first. " : ""
+            return """
+                \(seat.territory) is being closed. \(upgrade)Carry a receipt to \(seat.name), which stops it. Then \
+                export there once more, and import that bundle.
+                """
         }
         guard said.asked.reseat != nil, seat.isInUse else {
             return [try advice(on: said.asked.copies, of: seat), Self.upgradeAdvice(seat, said.greeting)]

@@ -112,11 +112,13 @@ package struct BundleImports {
         if try await rollbacks.isRolledBack(checkpoint, from: seat.name, isDryRun: isCheck) { throw .rolledBack }
         if isCheck { return view }
         var caller = caller
+        let officer = caller.officer
         let what = entries == nil ? "messages" : "entries \(first) to \(last)"
         caller.purpose = "\(what) of \(seat.territory), author \(frame.author)"
         try await acts.journal("bundle.import", [], at: last, terms: "", caller)
         try await desk.access.runAlone { () async throws(NodeError) in
             try await desk.keepReply(of: frame)
+            try await resume(seat, through: last, said, officer: officer)
             if let said { try await take(said, of: frame, signer) }
             if last > seat.frontier { try await desk.stage(bytes, author: frame.author, first: first, last: last) }
             // An empty batch reports how much of the downlink the node has. Positions of a lost centre do not count.
@@ -125,6 +127,7 @@ package struct BundleImports {
                 _ = await propose(report, previous: entries.previous, downlinkTaken: frame.reply.downlink)
             }
             try await advance(frame.author)
+            try await endDrainedLog(after: frame, officer: officer)
             view.frontier = try seated(frame.author).frontier
             view.missing = try await desk.staging(of: frame.author).missing(after: view.frontier)
         }
@@ -257,7 +260,9 @@ package struct BundleImports {
             throw .foreignBundle("it belongs to another cluster")
         }
         let seat = try seated(frame.author)
-        guard seat.closed.isEmpty else { throw NodeError(.refused, "\(seat.closed).", field: "bundle") }
+        guard seat.closed.isEmpty || seat.isResumable else {
+            throw NodeError(.refused, "\(seat.closed).", field: "bundle")
+        }
         let certificate = try signer(of: frame, seat)
         let secret = try await secret(for: frame, seat)
         // The signature proves that the bytes are unchanged. So only another key can fail to decrypt them.

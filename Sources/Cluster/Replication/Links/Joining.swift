@@ -3,7 +3,7 @@ import Consensus
 package import Logging
 package import NodeBase
 package import Records
-import Roles
+package import Roles
 import Storage
 package import Transport
 import Uplink
@@ -33,6 +33,8 @@ package struct Joining {
     let requireIssuer: @Sendable (StoredToken, _ hash: [UInt8]) throws -> Void
     /// Returns the names of a territory's nodes.
     let nodesOfTerritory: @Sendable (String) throws -> (all: [String], connected: [String])
+    /// Returns the entries that the centre lacks according to a node's last report, by line or bundle.
+    let reportedBacklog: @Sendable (CentreSeat) -> UInt64
     /// Stores the seed of a new key tree on a quorum. Returns nil if too few nodes are reachable.
     let spreadSeed: @Sendable (Secret, _ hash: [UInt8]) async throws -> SeedName?
     /// Binds a new author to the key of its certificate.
@@ -44,6 +46,7 @@ package struct Joining {
         lead: GroupLeadership, logger: Logger, webAuthorityNames: [String],
         requireIssuer: @escaping @Sendable (StoredToken, _ hash: [UInt8]) throws -> Void,
         nodesOfTerritory: @escaping @Sendable (String) throws -> (all: [String], connected: [String]),
+        reportedBacklog: @escaping @Sendable (CentreSeat) -> UInt64,
         spreadSeed: @escaping @Sendable (Secret, _ hash: [UInt8]) async throws -> SeedName?,
         certify: @escaping @Sendable (AuthorNumber, _ name: String, _ key: Digest) -> Void
     ) {
@@ -62,6 +65,7 @@ package struct Joining {
         self.webAuthorityNames = webAuthorityNames
         self.requireIssuer = requireIssuer
         self.nodesOfTerritory = nodesOfTerritory
+        self.reportedBacklog = reportedBacklog
         self.spreadSeed = spreadSeed
         self.certify = certify
     }
@@ -222,18 +226,28 @@ package struct Joining {
         return answer + parts.enumerated().map { .peer(.keys(number: UInt64(parts.count - 1 - $0), $1)) }
     }
 
-    /// Throws while a partner delivers a log that the new node would end. Its entries keep their numbers only in that
-    /// log.
+    /// Throws while a node or its partner delivers a log that the new node would end. Its entries keep their numbers
+    /// only in that log.
     private func requireDelivered(replacing former: AuthorNumber, in territory: String) throws {
         let deliveries = node.published.deliveries
         for seat in try store.seats()
         where seat.territory == territory && [0, seat.author.number].contains(former.number) {
-            guard let delivery = deliveries[seat.author], delivery.waiting > 0 else { continue }
+            if let delivery = deliveries[seat.author], delivery.waiting > 0 {
+                throw JoinRefusal(
+                    code: .badRequest,
+                    reason: """
+                        \(delivery.node) still delivers \(delivery.waiting) entries of \(seat.name). The token was not \
+                        used: join again when `esep territory list` shows no backlog for \(seat.name)
+                        """)
+            }
+            let backlog = node.published.contacts[seat.author]?.backlog(at: seat.frontier) ?? reportedBacklog(seat)
+            guard seat.isInUse, backlog > 0 else { continue }
             throw JoinRefusal(
                 code: .badRequest,
                 reason: """
-                    \(delivery.node) still delivers \(delivery.waiting) entries of \(seat.name). The token was not \
-                    used: join again when `esep territory list` shows no backlog for \(seat.name)
+                    \(seat.name) still has to send \(backlog) entries. The token was not used: let the node deliver \
+                    them, and join again. If it is lost, first run \
+                    `esep territory reseat \(territory) --node \(seat.name)` with --force-unsafe
                     """)
         }
     }

@@ -52,7 +52,8 @@ package struct NodeReporting: Sendable {
             let end = ContinuousClock.now + Self.pause
             repeat {
                 do { try await Task.sleep(for: .seconds(2)) } catch { return }
-            } while .now < end && LastBackup.load(files.directory).data?.moment ?? 0 == report.backup.milliseconds
+            } while .now < end
+                && LastBackup.load(files.directory).restorable?.moment ?? 0 == report.backup.milliseconds
                 && LastBackup.load(files.directory).oldestKeys == report.oldestKeysMilliseconds
                 && node.partner?.copies ?? 0 == report.copies
         }
@@ -70,11 +71,12 @@ package struct NodeReporting: Sendable {
 
     package var report: NodeReport {
         let last = LastBackup.load(files.directory)
-        let backup = last.data
+        let backup = last.restorable
         var report = NodeReport(
             freeBytes: DiskSpace.free(at: files.directory.root.path) ?? 0,
             certificateEnd: certificate.identity.life.end,
-            backup: .init(milliseconds: backup?.moment ?? 0, hasFailedSince: backups.answer.state == .failed),
+            backup: .init(
+                milliseconds: backup?.moment ?? 0, hasFailedSince: backups.answer.state == .failed || last.isKeyless),
             rehearsal: rehearsal,
             error: RecentMessages.shared.lastError.flatMap { message in
                 NodeReportAnswer.milliseconds(message.at).map {

@@ -2,6 +2,7 @@ package import Accounts
 import CentreState
 package import Consensus
 import Contract
+package import Law
 package import NodeBase
 package import Records
 package import Roles
@@ -191,10 +192,13 @@ package struct CentreActs: Sendable {
 
     /// Returns an audit log entry with encrypted notes.
     package func access(
-        _ action: String, _ subjects: [SubjectNumber], at position: UInt64, terms: String, _ caller: Caller
+        _ action: String, _ subjects: [SubjectNumber], at position: UInt64, terms: String,
+        adding values: [FieldValue] = [], _ caller: Caller
     ) throws(NodeError) -> AccessEntry {
         try caller.requireJournalable()
-        let notes = AccessNote.writes(of: action, by: caller, terms: terms)
+        let own = AccessNote.writes(of: action, by: caller, terms: terms)
+        let first = Int(own.map(\.place).max() ?? 0) + 1
+        let notes = own + zip(first..., values).map { Write(field: $1.field, place: UInt16($0), value: $1.value) }
         let sealed = try NodeError.translating { () throws(StorageError) in
             try drafters.using { drafter throws(StorageError) in try drafter.seal(notes, of: action) }
         }

@@ -7,7 +7,11 @@ import Uplink
 extension TerritoryNode {
     /// Sends a query to the centre and returns the answer.
     package nonisolated func askCentre(_ question: [UInt8], patience: Duration) async throws(NodeError) -> [UInt8] {
-        guard let session = lines.newest else { throw .noLine }
+        guard let session = lines.newest else {
+            var unsent = NodeError.noLine
+            unsent.isDefinite = true
+            throw unsent
+        }
         let (number, reply) = questions.open()
         let begun = ContinuousClock.now
         lines.send(.question(number: number, bytes: question), to: session)

@@ -10,7 +10,8 @@ extension Registry {
         switch act.verb {
         case .added:
             guard !isKnown(territory) else { throw Refusal("territory-known", "\(territory) exists already") }
-        case .retired:
+        case .abandoned where isClosed(territory): break
+        case .retired, .closing, .abandoned:
             guard isKnown(territory) else { throw Refusal("territory-unknown", "no territory \(territory) is known") }
             guard !isClosed(territory) else { throw Refusal("territory-closed", "\(territory) was closed already") }
             if act.successor.isEmpty { return }
@@ -19,9 +20,12 @@ extension Registry {
             }
             if let reason = obstacle(toHolder: act.successor) { throw Refusal("successor", reason) }
         case .reseated:
-            guard isKnown(territory), !isClosed(territory) else {
+            // A single node of a closed office can still be shut out.
+            guard isKnown(territory), !isClosed(territory) || !act.name.isEmpty else {
                 throw Refusal("territory-unknown", "\(territory) is not known, or was closed")
             }
+        case .drained, .resumed:
+            guard isClosed(territory) else { throw Refusal("territory-open", "\(territory) is not closed") }
         case .handed, .capped: break
         }
     }

@@ -65,7 +65,8 @@ extension Registry {
             throw Refusal("token-role", "the token is for \(token.territory), not for \(territory)")
         }
         if let token, let user = token.user { return try repeated(user, seat: token.seat, cause: cause) }
-        guard !isClosed(territory) else {
+        // A restored node of a closing office needs a new seat to deliver its entries.
+        guard !isClosed(territory) || cause != .rebuilt && authors[former].map({ $0.closed == nil }) == true else {
             throw Refusal("closed", "\(territory) was closed: no node of it is seated")
         }
         let own = authors.filter { $0.value.territory == territory }

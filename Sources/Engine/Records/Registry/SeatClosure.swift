@@ -8,6 +8,26 @@ package enum SeatClosure: Hashable, Sendable {
     /// The office has another node.
     case node(territory: String, act: String)
 
+    /// Way in which the log of a closed office's node has ended. The text follows the act, so that older programs can
+    /// parse the sentence.
+    package enum Ending: String, Sendable, CaseIterable {
+        /// The node has stopped registering, and the centre has its last entry.
+        case drained = " (all entries delivered)"
+        /// An order has given up the entries that the centre lacks.
+        case abandoned = " (undelivered entries abandoned)"
+    }
+
+    package var isOfOffice: Bool { if case .body = self { true } else { false } }
+
+    /// Nil while the node can have entries that the centre still needs, and for a replaced node.
+    package var ending: Ending? {
+        guard case .body(_, let act, _) = self else { return nil }
+        return Ending.allCases.first { act.hasSuffix($0.rawValue) }
+    }
+
+    /// True if the centre may accept the log again. A replaced node can be stolen, so it stays shut out.
+    package var isResumable: Bool { isOfOffice && ending != .abandoned }
+
     private static let closed = " was closed by "
     private static let replaced = " goes on with another node by "
     private static let holds = " holds its records"

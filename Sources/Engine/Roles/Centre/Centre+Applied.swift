@@ -13,13 +13,15 @@ extension Centre {
         nextDue = result.nextDue
         take(result.upgrade, &events)
         for seat in result.seats {
-            let before = seats[seat.author]?.cap
+            let (before, wasClosing) = (seats[seat.author]?.cap, seats[seat.author]?.isClosing ?? false)
             let isFromOtherLead = !isLeader || result.entries.last?.mark.index ?? 0 <= lastBeforeLead
             seats.take(seat, isFromOtherLead: isFromOtherLead, &turn)
             // At its next hello the node learns of the successor.
             if seat.successor != nil {
                 endSessions(of: seat.author, "another seat has replaced author \(seat.author.number)", &turn)
             }
+            // The next welcome contains the closure.
+            if seat.isClosing, !wasClosing { endSessions(of: seat.author, "the office is being closed", &turn) }
             // The cap is sent only at the start of a session, so a new session is forced.
             if let before, before != seat.cap { endSessions(of: seat.author, "the bandwidth limit was changed", &turn) }
         }

@@ -42,13 +42,14 @@ extension Centre {
         case .downlinkTaken(let position):
             guard let author = links[session]?.author else { return }
             seats.keepTaken(position, of: author, &turn)
-        case .backlogReported(let backlog, let isRestoring):
+        case .backlogReported(let backlog, let isRestoring, let hasStopped):
             let seat = links[session]?.author.flatMap { seats[$0] }
             links.updateContact(session, seats, moment) { contact in
                 contact.report(
                     backlog: backlog, isRestoring: isRestoring, after: seat?.frontier ?? 0, cap: seat?.cap ?? .none,
                     moment)
                 contact.refusal = nil
+                contact.hasStopped = hasStopped
             }
             if let link = links[session], let author = link.author,
                 let acknowledged = link.receiver.acknowledgedFrontier?.index
@@ -63,7 +64,8 @@ extension Centre {
         case .readFormer(let ask): readFormer(ask, session, &turn, moment)
         case .refused(let refusal):
             let author = links.updateContact(session, seats, moment) { $0.refusal = refusal }
-            if let author, refusal.code.isAboutLog { noteRefusedLog(of: author, refusal.reason, &turn) }
+            guard let author, refusal.code.isAboutLog, refusal.code != .retired else { return }
+            noteRefusedLog(of: author, refusal.reason, &turn)
         case .close(let reason):
             close(session, reason, &turn)
         }
@@ -152,6 +154,16 @@ extension Centre {
             return lookUp(hello, session, &turn)
         }
         var knowledge = seats.knowledge(of: compared, shown: hello.pass)
+        // An older program cannot report that it has stopped. It returns after the refusal without a new entry.
+        if let seat = seats[author], seat.isClosing, seat.territory == link.peer.territory,
+            links.contacts[author]?.refusal?.code == .retired, hello.last == seat.frontier, hello.digest == seat.digest
+        {
+            knowledge?.closed = seat.officeClosure
+            links.updateContact(session, seats, moment) { contact in
+                contact.report(backlog: 0, after: seat.frontier, moment)
+                contact.hasStopped = true
+            }
+        }
         knowledge?.logRefusal = appliers.reasonToHold(author)
         knowledge?.isConnected = !links.sessions(of: author).isEmpty
         knowledge?.windowBytes = CentreTurnLimits.window(ofEach: links.sessions.count)

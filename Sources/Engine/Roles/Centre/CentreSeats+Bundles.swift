@@ -68,6 +68,7 @@ package struct ParsedBundleRequests: Sendable {
     package private(set) var notice: RecoveryNotice?
     package private(set) var copies: [LogCopy] = []
     private var asks: [FormerLogRequest] = []
+    private var hasStopped = false
 
     package init(_ messages: [UplinkMessage]) {
         for message in messages {
@@ -77,9 +78,15 @@ package struct ParsedBundleRequests: Sendable {
             case .recovered(let notice): self.notice = notice
             case .formerAsked(let ask): asks.append(ask)
             case .copies(let copies): self.copies = copies
+            case .keepAlive(_, _, _, let hasStopped): self.hasStopped = hasStopped
             default: continue
             }
         }
+    }
+
+    /// Returns true if the node has stopped for the closure of its office, and the centre has its last entry.
+    package func acknowledgesClosure(of seat: CentreSeat) -> Bool {
+        seat.isClosing && hasStopped && hello?.last == seat.frontier && hello?.digest == seat.digest
     }
 
     /// Returns a request for each log of a seat's territory that the node lacks, with the last entry of that log. The

@@ -87,6 +87,7 @@ package struct CentreSeats: Sendable {
             successor: seat.successor?.number, closed: seat.closed.isEmpty ? nil : seat.closed)
         knowledge.isSuccessorInUse = seat.successor.map(wasAdmitted) ?? true
         knowledge.cap = seat.cap
+        knowledge.closure = seat.officeClosure
         knowledge.recovered = seat.recoveryNotice
         knowledge.downlinkWaits = mayLackEntries(of: seat)
         return knowledge

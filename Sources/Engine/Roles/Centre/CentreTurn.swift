@@ -193,6 +193,8 @@ package struct CentreSeat: Hashable, Sendable {
     package var told: EntryIndex = 0
     /// Reason why the node is refused permanently; empty while it is admitted.
     package var closed: String
+    /// Closure of the seat's office, as a `SeatClosure.sentence`; nil while the office is open.
+    package var officeClosure: String?
     /// State of this author after a recovery of the centre with loss; nil without such a recovery.
     package var gathering: NumberRecovery?
     /// Bandwidth cap for the connection to this territory.
@@ -295,6 +297,16 @@ package struct NumberRecovery: Hashable, Sendable {
 extension CentreSeat {
     /// True if no other seat has replaced this one, and its office is open.
     package var isInUse: Bool { successor == nil && closed.isEmpty }
+
+    /// True if the office is closed, and the centre still accepts this log because its node has not acknowledged that.
+    package var isClosing: Bool { isInUse && officeClosure != nil }
+
+    /// True if only the closure of its office has ended this log, and no order has abandoned its entries. The centre
+    /// can accept such a log again.
+    package var isResumable: Bool { successor == nil && SeatClosure(closed)?.isResumable == true }
+
+    /// True if an earlier program has closed this seat with its office, without waiting for the node's last entries.
+    package var isCutOff: Bool { isResumable && SeatClosure(closed)?.ending == nil }
 
     /// True if an operator's argument identifies this seat, by its node's name or by its number in the territory.
     package func isCalled(_ word: String) -> Bool { word == name || word == String(seat) }
@@ -443,6 +455,8 @@ package struct CentreContact: Hashable, Sendable {
     package private(set) var completeMilliseconds: UInt64?
     /// True if it was restored and may still add earlier entries with their old timestamps, by its last report.
     package private(set) var isRestoring = false
+    /// True if it registers nothing more because its office is closed, by its last report.
+    package var hasStopped = false
     package private(set) var watch = BacklogWatch()
     /// Why its last session was refused; nil while it is admitted.
     package var refusal: Refusal?
@@ -462,6 +476,11 @@ package struct CentreContact: Hashable, Sendable {
             backlog: backlog, frontier: frontier, cap: cap, now: moment.steadyMilliseconds,
             wallMilliseconds: moment.wallMilliseconds)
         if backlog == 0, !isRestoring { completeMilliseconds = moment.wallMilliseconds }
+    }
+
+    /// Returns true if the node has stopped for the closure of its office, and the centre has its last entry.
+    package func acknowledgesClosure(of seat: CentreSeat) -> Bool {
+        seat.isClosing && hasStopped && !isRestoring && last == seat.frontier
     }
 
     /// Returns the number of entries that the node still has to send, now that the centre holds its log up to

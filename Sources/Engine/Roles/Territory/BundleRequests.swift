@@ -12,11 +12,14 @@ package struct BundleRequests: Sendable {
     package let cause: Reseat.Cause?
     /// False if the log cannot continue the centre's, so that only the request for a new seat travels.
     package let sendsEntries: Bool
+    /// True if the node is read-only because its office was closed. Its log is intact, so its entries travel.
+    package let hasStopped: Bool
 
     /// - Parameter told: the last reported index of this log.
     package init(seat: TerritorySeat, state: TerritoryState, trust: DirectoryTrust, told: EntryIndex) {
         (self.seat, self.state, self.told) = (seat, state, told)
-        sendsEntries = state.isCloned || state.fence == nil && told <= state.last
+        hasStopped = state.fence.flatMap { SeatClosure($0) }?.isOfOffice ?? false
+        sendsEntries = state.isCloned || (state.fence == nil || hasStopped) && told <= state.last
         if state.isCloned || sendsEntries && trust != .copied {
             cause = nil
         } else {
@@ -35,6 +38,10 @@ package struct BundleRequests: Sendable {
             digest: state.digest, pass: [], downlink: state.downlink, wallMilliseconds: wallMilliseconds,
             checkpoint: state.checkpoint)
         var messages: [UplinkMessage] = sendsEntries ? [.hello(hello)] : []
+        if hasStopped, cause == nil, !state.isRestoring {
+            let backlog = state.last - min(state.last, state.frontier)
+            messages.append(.keepAlive(wallMilliseconds: wallMilliseconds, backlog: backlog, hasStopped: true))
+        }
         // New entries of a former log are stored only after all logs are compared.
         let formers = state.formers.filter { $0.kind == .continued }
         let logs = formers.filter { !$0.isCompared } + formers.filter(\.isCompared)

@@ -21,6 +21,7 @@ extension Territory {
         case .former(let batch) where copy(of: batch.author) != nil: take(fetched: batch, &work)
         case .former(let batch): return store(former: batch, &work)
         case .welcome(let welcome):
+            if welcome.closure != nil { keepFence(of: welcome.closure, &work) }
             _ = state.formers.quarantineTails(&work)
             awaitDownlink(through: welcome.downlinkLast, &work)
         default: return "it has a message that belongs in no receipt"
@@ -53,6 +54,8 @@ extension Territory {
 }
 
 extension TerritoryInput {
+    var bringsClosure: Bool { if case .welcome(let welcome)? = message { welcome.closure != nil } else { false } }
+
     /// Message of the centre, from the connection or from a receipt.
     var message: UplinkMessage? {
         switch self {

@@ -156,7 +156,8 @@ package struct Territory: Sendable {
     }
 
     private mutating func take(_ input: TerritoryInput, _ work: inout TurnContext) {
-        uplink.isRestoring = state.isRestoring
+        // The original of copied files can have more entries, so a copy must not complete the closing of its office.
+        uplink.isRestoring = state.isRestoring || trust == .copied && (uplink.closure != nil || input.bringsClosure)
         switch input {
         case .started(let nonceSalt, let software):
             start = .started(nonceSalt: nonceSalt, software: software)
@@ -209,6 +210,8 @@ package struct Territory: Sendable {
 
     private mutating func tick(_ work: inout TurnContext) {
         let (now, wall) = (work.moment.steadyMilliseconds, work.moment.wallMilliseconds)
+        // A keep-alive can acknowledge a closure, so its backlog must include the entries of this turn.
+        perform(uplink.appended(to: held), &work)
         perform(uplink.tick(now: now, wallMilliseconds: wall), &work)
         retryMoving(&work)
         endStartWait(&work)

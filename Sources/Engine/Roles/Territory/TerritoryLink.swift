@@ -31,7 +31,7 @@ extension Territory {
             uplink.capped(cap, now: now, wallMilliseconds: work.moment.wallMilliseconds)
         case .received(let from, let message) where from == session:
             // The centre's clock can be corrected while the connection is open.
-            if case .keepAlive(let wall, _, _) = message { noteTime(ofCentre: wall, &work) }
+            if case .keepAlive(let wall, _, _, _) = message { noteTime(ofCentre: wall, &work) }
             perform(uplink.received(message, now: now), &work)
         case .logRead(let from, let first, let entries) where from == session:
             send(own: entries, first: first, &work)
@@ -69,7 +69,7 @@ extension Territory {
             case .acknowledged(let frontier):
                 state.keep(frontier)
                 // The centre has accepted entries of this log, so an earlier refusal no longer applies.
-                state.fence = behindPartnerFence
+                keepFence(of: uplink.closure, &work)
                 state.isCloned = false
                 startServing(unconfirmedBecause: nil, &work)
                 requestFormerEntries(&work)
@@ -94,6 +94,15 @@ extension Territory {
                 leave(session, reason, &work)
             }
         }
+    }
+
+    /// Replaces the fence after a welcome. A node of a closed office stays read-only while it sends its last entries.
+    mutating func keepFence(of closure: String?, _ work: inout TurnContext) {
+        if let closure, state.fence != closure {
+            work.turn.remarks.append("\(closure): registration has stopped, and the last entries go to the centre")
+            work.turn.isDurable = true
+        }
+        state.fence = closure ?? behindPartnerFence
     }
 
     mutating func leave(_ left: Session, _ reason: String, _ work: inout TurnContext) {

@@ -2,5 +2,6 @@
 enum CardPages {
     static let all: [any Page] = [
         ChooseKind(), NewCard(), ZeroReport(), RegisteredCard(), CorrectRecord(), CancelRecord(),
+        CancelRecord(restores: true),
     ]
 }

@@ -3,5 +3,6 @@ enum ClerkPages {
     static let all: [any Page] = [
         Desk(), ImportPage(), ImportPart(), RecordList(), RecordPage(), RecordPaperPage(), TransferRecords(),
         JoinRecords(), DiscrepancyPage(), FindingList(), HeldPage(), SampleOfCards(), BacklogPage(), LimitationPage(),
+        ApplicantPage(),
     ]
 }

@@ -38,12 +38,15 @@ struct RecordSheet {
         let number = record.number ?? record.provisional
         let over = record.kind + " · " + words.kind(record.kind)
         let head = words.head(
-            answer.map { visit($0) + ": " + number } ?? number, over: over, below: isCancelled ? .empty : acts)
+            answer.map { visit($0) + ": " + number } ?? number, over: over, below: isCancelled ? restoring : acts)
         let warnings = CardWarnings.shown(visit, kind: record.kind, in: words.edition(of: record.kind))
         let changes = RecordHistory(words: words, record: record, lines: history).panel
         let parts: HTML = "\(notice)\(held)\(warnings)\(numbers)\(values)\(changes)"
         return .page(title: number, "\(head)<div class=\"wide\">\(parts)</div>")
     }
+
+    /// Numbers and values of the record, for a page that is about to change it.
+    var summary: HTML { "\(numbers)\(values)" }
 
     // MARK: Top
 
@@ -68,7 +71,11 @@ struct RecordSheet {
             links.insert("<a class=\"button\" href=\"\(address)\">\(visit(RegisteredCard.proceeding))</a>", at: 0)
         }
         if visit.may(.correctRecord) { links.append(act("correct", Self.correct)) }
-        if visit.may(.cancelRecord) { links.append(act("cancel", Self.cancel)) }
+        if record.holds.hasCancellation {
+            if visit.may(.restoreRecord) { links.append(act("restore", CancelRecord.restoringTitle)) }
+        } else if visit.may(.cancelRecord) {
+            links.append(act("cancel", Self.cancel))
+        }
         if visit.may(.submitDocuments) {
             let next = visit.link(ClerkWords.path("cards/" + record.kind, ["after": record.provisional]))
             links.append("<a class=\"button\" href=\"\(next)\">\(visit(Self.next))</a>")
@@ -86,6 +93,10 @@ struct RecordSheet {
             links.append("<a class=\"button\" href=\"\(address)\">\(visit(label))</a>")
         }
         return "<p class=\"acts\">\(links)</p>"
+    }
+
+    private var restoring: HTML {
+        visit.may(.restoreRecord) ? "<p class=\"acts\">\(act("restore", CancelRecord.restoringTitle))</p>" : .empty
     }
 
     private func act(_ name: String, _ label: Labels) -> HTML {
@@ -108,7 +119,7 @@ struct RecordSheet {
             let address = visit.link(ClerkWords.path("held", ["number": number]))
             link = " <a href=\"\(address)\">\(visit(CommonWords.decide))</a>"
         }
-        return "<div class=\"notice warn\"><ul>\(lines)</ul><p>\(visit(HoldMark.release))\(link)</p></div>"
+        return "<div class=\"notice warn\"><ul>\(lines)</ul><p>\(visit(record.holds.release))\(link)</p></div>"
     }
 
     /// Returns what a rule holds, with the values and the rule's message.

@@ -71,7 +71,7 @@ package struct RecordPaper: Sendable {
             let values = disputed.values.map { view.text($0.value, at: member.name) }
             text += ". \(visit(RecordSheet.differ)) \(values.joined(separator: "; "))"
         }
-        return text.split(whereSeparator: \.isNewline).joined(separator: " ")
+        return text
     }
 
     static let name = Labels(

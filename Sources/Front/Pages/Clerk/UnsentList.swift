@@ -43,6 +43,7 @@ struct UnsentList {
         return switch parts(form).last {
         case "correct": visit(CorrectRecord.title)
         case "cancel": visit(CancelRecord.title)
+        case "restore": visit(CancelRecord.restoringTitle)
         case "zero": visit(ZeroReport.title) + ": " + card
         default: card
         }

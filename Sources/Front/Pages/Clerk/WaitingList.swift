@@ -16,13 +16,15 @@ struct WaitingList {
         }
         let rows = lines.compactMap(row)
         let table = words.table(visit(Self.title), [Self.work, Self.number, Self.since], rows)
-        let none: HTML = "<p>\(visit(Self.nothing))</p>"
         // A territory counts only its own proceedings while there is no line.
         let isCounted = desk.lines.contains { $0.work == DeskAnswer.Work.findings.rawValue }
-        let isCut =
-            visit.visitor.place != nil && DeskAnswer.Work.findings.isWork(of: visit.visitor.role) && !isCounted
+        let obstacle = FormObstacle(forwarding: [.showDesk].filter(visit.may), visit)
+        let lacksFindings = DeskAnswer.Work.findings.isWork(of: visit.visitor.role) && !isCounted
+        let isCut = visit.visitor.place != nil && (obstacle != nil || lacksFindings)
+        let none: HTML = "<p>\(visit(isCut ? Self.nothingHere : Self.nothing))</p>"
+        let note = visit(obstacle == .signedInOffline ? Self.withoutPass : Self.withoutCentre)
         let searches: HTML = " <a href=\"\(visit.link(LimitationPage().path))\">\(visit(LimitationWords.title))</a>"
-        let cut: HTML = "<p class=\"note\">\(visit(Self.withoutCentre))\(searches, if: visit.may(.listLimitations))</p>"
+        let cut: HTML = "<p class=\"note\">\(note)\(searches, if: visit.may(.listLimitations))</p>"
         return "<div class=\"panel part\">\(rows.isEmpty ? none : table)\(cut, if: isCut)</div>"
     }
 
@@ -52,9 +54,16 @@ struct WaitingList {
         kk: "Назар аударуыңызды қажет ететін істерді қазір санау мүмкін емес. Бір минуттан кейін қайта қараңыз.",
         ru: "Сейчас нельзя подсчитать, что требует вашего внимания. Посмотрите снова через минуту.")
     private static let withoutCentre = Labels(
-        en: "Findings and discrepancies are counted when there is a connection to the centre.",
-        kk: "Ескертпелер мен сәйкессіздіктер орталықпен байланыс болғанда саналады.",
-        ru: "Замечания и расхождения подсчитываются, когда есть связь с центром.")
+        en: "Your tasks at the centre are unknown. They are counted when there is a connection to the centre.",
+        kk: "Орталықтағы істеріңіз белгісіз. Олар орталықпен байланыс болғанда саналады.",
+        ru: "Ваши задачи в центре неизвестны. Они подсчитываются, когда есть связь с центром.")
+    private static let withoutPass = Labels(
+        en: "Your tasks at the centre are unknown, because you signed in without it. Sign out, and sign in again.",
+        kk: "Орталықтағы істеріңіз белгісіз, себебі сіз кірген кезде ол қолжетімсіз еді. Шығып, қайта кіріңіз.",
+        ru: "Ваши задачи в центре неизвестны: при вашем входе он был недоступен. Выйдите и войдите снова.")
+    private static let nothingHere = Labels(
+        en: "This office's node has no tasks for you.", kk: "Осы органның торабында сізге арналған іс жоқ.",
+        ru: "На узле этого органа задач для вас нет.")
 }
 
 extension DeskAnswer.Work {
@@ -65,10 +74,12 @@ extension DeskAnswer.Work {
         case .lateProceedings: "proceedings?late=true&proceeding=" + Proceeding.own
         case .dueProceedings: "proceedings?proceeding=" + Proceeding.own
         case .heldCards: HeldPage.address
+        case .standings: StandingPage.address
         case .discrepancies: DiscrepancyList.address
         case .persons, .searchPairs: "conflicts"
         case .dividedPersons: "conflicts?divided=true"
         case .changedAccounts: "accounts/" + AccountListPage.allChanged
+        case .wantedApplicants: ApplicantPage().path
         case .passedLimitations: LimitationPage().path
         case .lateBlocks: "personal"
         case .findings: "findings"
@@ -81,17 +92,8 @@ extension DeskAnswer.Work {
         }
     }
 
-    /// True if a territory's node can show the page, too.
-    fileprivate var isShownAtTerritories: Bool {
-        switch self {
-        case .lateProceedings, .dueProceedings, .heldCards, .discrepancies, .findings, .lateForms, .passedLimitations:
-            true
-        case .approvals, .persons, .searchPairs, .dividedPersons, .changedAccounts, .lateBlocks, .missingHolidays,
-            .endingLists, .changedForms,
-            .senderCertificates, .collections, .territories, .members, .warnings:
-            false
-        }
-    }
+    /// True if a territory's node shows the cases, too. Its page of nodes has only its own state.
+    fileprivate var isShownAtTerritories: Bool { ![.territories, .members].contains(self) }
 
     fileprivate var labels: Labels {
         switch self {
@@ -107,6 +109,7 @@ extension DeskAnswer.Work {
                 kk: "Келесі жұмыс күніне дейін шешілетін іс жүргізулер",
                 ru: "Производства со сроком до следующего рабочего дня")
         case .heldCards: HeldPage.title
+        case .standings: StandingPage.title
         case .discrepancies:
             Labels(
                 en: "Discrepancies to resolve", kk: "Шешілмеген сәйкессіздіктер", ru: "Нерешённые расхождения")
@@ -130,6 +133,7 @@ extension DeskAnswer.Work {
                 kk: "Мерзімінде шешім қабылданбаған бұғатталған деректер",
                 ru: "Заблокированные данные без решения в срок")
         case .findings: Labels(en: "Findings of the centre", kk: "Орталықтың ескертпелері", ru: "Замечания центра")
+        case .wantedApplicants: ApplicantWords.title
         case .passedLimitations: LimitationWords.title
         case .changedForms: DueDates.changed
         case .lateForms:

@@ -59,10 +59,12 @@ package struct CollectionBook: Sendable {
 private struct FiledForm {
     let visit: Visit
     var figures: FormFigures
-    /// Acts that filed the form for its periods within the collection's period, with their notes.
+    /// Acts that filed the form for the collection's period, with their notes.
     var acts: [String] = []
     /// True if a part of the figures is filed later than the collection is due.
     var isPreliminary = false
+    /// True if the year before was published under other counting rules.
+    var hasFormerYear = false
 
     init(_ key: String, _ row: DueCollection, _ visit: Visit) async throws(ProblemAnswer) {
         self.visit = visit
@@ -70,37 +72,52 @@ private struct FiledForm {
             form: key, period: row.period, territory: nil, figure: nil, comparesPeriods: false, isPublic: true,
             for: visit)
         try Self.requireSound(figures.report)
-        var query = [
+        let query = [
             "period": row.period.yearBefore.text + "," + row.period.text, "language": visit.language.rawValue,
             "public": "true",
         ]
         figures.earlier = try await visit.node.ask(
             .runReport, names: ["form": key], query: query, as: ReportRunAnswer.self
         ).withoutZerosOfMissingData
+        // Figures of different counting rules must not be compared.
+        if figures.earlier?.hasNewRules == true, !figures.report.hasNewRules {
+            (figures.earlier, hasFormerYear) = (nil, true)
+        }
         figures.readFigures()
-        // A quarter of a monthly form is filed as three months.
-        var own = ReportPeriod(holding: row.period.firstDay, length: ReportSchedule.length(of: figures.form))
+        let official = ReportSchedule.period(of: figures.form, holding: row.period.lastDay)
+        if figures.form.isCumulative, try await addAct(of: official) { return }
+        // A quarter can also be filed alone, or as three months.
+        let length = ReportSchedule.length(of: figures.form, on: row.period.lastDay)
+        var own = ReportPeriod(holding: row.period.firstDay, length: length)
+        if length == .month, try await addAct(of: row.period) { return }
         while own.firstDay <= row.period.lastDay {
-            var report = figures.report
-            if own != row.period {
-                // Only the filings are read, so the node need not count the part as published.
-                (query["period"], query["public"]) = (own.text, nil)
-                report = try await visit.node.ask(.runReport, names: ["form": key], query: query)
-                try Self.requireSound(report)
-            }
-            let due = ReportSchedule.dueDay(of: figures.form, period: own, calendar: figures.edition.calendar)
-            if let placing = report.placed.last {
-                let day = Day(text: placing.date)?.words ?? placing.date
-                acts.append("№ \(placing.act), \(day)" + (placing.note.isEmpty ? "" : " (\(placing.note))"))
-            } else if let due, due > row.due {
+            if try await !addAct(of: own) {
+                let missing = figures.form.isCumulative ? official : own
+                let due = ReportSchedule.dueDay(of: figures.form, period: own, calendar: figures.edition.calendar)
+                guard let due, due > row.due else {
+                    throw Self.refusal(
+                        "The form \(key) for \(missing.text) is not filed, so the collection was not made.",
+                        remedy: "File the form first: `esep report place`.")
+                }
                 isPreliminary = true
-            } else {
-                throw Self.refusal(
-                    "The form \(key) for \(own.text) is not filed, so the collection was not made.",
-                    remedy: "File the form first: `esep report place`.")
             }
             own = own.next
         }
+    }
+
+    /// Notes the newest act of a period. Returns false if the period is not filed.
+    private mutating func addAct(of period: ReportPeriod) async throws(ProblemAnswer) -> Bool {
+        var report = figures.report
+        if period != figures.period {
+            // Only the filings are read, so the node need not count the period as published.
+            let query = ["period": period.text, "language": visit.language.rawValue]
+            report = try await visit.node.ask(.runReport, names: ["form": figures.form.key], query: query)
+            try Self.requireSound(report)
+        }
+        guard let placing = report.placed.last else { return false }
+        let day = Day(text: placing.date)?.words ?? placing.date
+        acts.append("№ \(placing.act), \(day)" + (placing.note.isEmpty ? "" : " (\(placing.note))"))
+        return true
     }
 
     /// Throws if the figures break a rule.
@@ -121,16 +138,22 @@ private struct FiledForm {
     /// Acts that made the figures official, and territories whose documents can be missing.
     var standing: String {
         let missing = figures.incomplete.sorted().map { ClerkWords(visit).territory($0) }.joined(separator: ", ")
-        return [
-            acts.isEmpty ? "" : visit(Self.filed) + ": " + acts.joined(separator: "; "),
-            isPreliminary ? visit(Self.preliminary) : "",
-            missing.isEmpty ? "" : visit(Self.incomplete) + ": " + missing,
-            figures.report.gapMarks.map { visit($0) }.joined(separator: ". "),
-        ].filter { !$0.isEmpty }.joined(separator: ". ")
+        let single = figures.periodNote.map { visit($0) + " " } ?? ""
+        return visit(figures.declaration.words) + " " + single
+            + [
+                acts.isEmpty ? "" : visit(Self.filed) + ": " + acts.joined(separator: "; "),
+                isPreliminary ? visit(Self.preliminary) : "", hasFormerYear ? visit(Self.formerYear) : "",
+                missing.isEmpty ? "" : visit(Self.incomplete) + ": " + missing,
+                figures.report.gapMarks.map { visit($0) }.joined(separator: ". "),
+            ].filter { !$0.isEmpty }.joined(separator: ". ")
     }
 
     private static let filed = Labels(en: "Filed", kk: "Орналастырылды", ru: "Размещено")
     private static let preliminary = Labels(en: "Preliminary", kk: "Алдын ала дерек", ru: "Предварительные данные")
+    private static let formerYear = Labels(
+        en: "The year before was published under other counting rules, so it is not compared",
+        kk: "Алдыңғы жыл басқа есептеу ережелерімен жарияланған, сондықтан ол салыстырылмайды",
+        ru: "Предыдущий год опубликован по другим правилам подсчёта, поэтому не сравнивается")
     private static let incomplete = Labels(
         en: "Data may be missing", kk: "Дерегі толық болмауы мүмкін", ru: "Данные могут быть неполными")
 

@@ -47,7 +47,8 @@ struct DueDates: Page {
                 en: "published late, on \(placed)", kk: "кеш орналастырылған: \(placed)",
                 ru: "размещено с опозданием: \(placed)")
             let mark: HTML = "<br><span class=\"hint\">\(visit(words))</span>"
-            let form: HTML = "<td>\(link)\(mark, if: row.isPlacedLate)</td>"
+            let declared: HTML? = known.map { "<br><span class=\"hint\">\(visit(FormDeclaration($0).summary))</span>" }
+            let form: HTML = "<td>\(link)\(declared ?? .empty)\(mark, if: row.isPlacedLate)</td>"
             return "<tr><th scope=\"row\">\(day)</th>\(form)<td>\(period)</td></tr>"
         }
         return FigureTable(columns: columns, rows: lines, hasWords: true).html

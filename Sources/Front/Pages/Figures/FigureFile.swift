@@ -78,7 +78,11 @@ enum GeoJSON {
             .init("period", .string(report.period)), .init("missing", .values(report.missing)),
             .init("unfinished", .texts(report.unfinished)),
         ]
+        if report.isDeriving { members.append(.init("deriving", .bool(true))) }
         if let count = report.unreadRecords { members.append(.init("unread_records", .integer(Int64(count)))) }
+        if !report.closingTerritories.isEmpty {
+            members.append(.init("closing_territories", .texts(report.closingTerritories)))
+        }
         if !report.refusedTerritories.isEmpty {
             members.append(.init("refused_territories", .texts(report.refusedTerritories)))
         }

@@ -22,6 +22,9 @@ struct FigureMethod {
         var lines = [Self.line("\(CommonWords.cards[language]): \(cards)"), measured(source, kind)]
         lines += (conditions(source.condition, kind) + days(of: source.span, kind)).map(Self.line)
         lines += source.joins.map { item($0, of: kind) }
+        if let office = source.territory {
+            lines.append(Self.line("\(CommonWords.territory[language]): \(name(office, kind))"))
+        }
         return lines
     }
 
@@ -82,7 +85,10 @@ struct FigureMethod {
         texts += conditions(join.condition, other)
         if let later = join.later {
             let kind = later.isBeside ? join.joins.first.flatMap { edition.kind($0.kind) } : other
-            texts.append("\(Self.later[language]): \(name(FieldPath(field: later.other), kind))")
+            let sign = later.shift < 0 ? "−" : "+"
+            let shifted = " > \(name(FieldPath(field: later.own), own)) \(sign) \(abs(later.shift))"
+            let day = name(FieldPath(field: later.other), kind)
+            texts.append(later.shift == 0 ? "\(Self.later[language]): \(day)" : day + shifted)
         }
         texts += days(of: join.span, other)
         if join.afterWorkingDays > 0 { texts.append(Self.ended(term: join.afterWorkingDays)[language]) }
@@ -100,6 +106,7 @@ struct FigureMethod {
             let (mine, theirs) = (name(FieldPath(field: first), own), name(FieldPath(field: second), other))
             return mine == theirs ? "\(Self.same[language]): \(mine)" : "\(mine) = \(theirs)"
         case .reference(let field): return "\(Self.refers[language]): \(name(FieldPath(field: field), other))"
+        case .named(let field): return name(FieldPath(field: field), own)
         case .subject: return Self.samePerson[language]
         }
     }
@@ -177,7 +184,7 @@ struct FigureMethod {
     private func title(_ kind: CardKind) -> String { "\(kind.code) \(kind.labels[language])" }
 
     private func found(_ path: FieldPath, in kind: CardKind?) -> (field: Field, member: Field?)? {
-        guard let field = kind?.field(path.field) else { return nil }
+        guard let kind, let field = edition.field(at: FieldPath(field: path.field), of: kind) else { return nil }
         return (field, path.member.flatMap { number in field.members.first { $0.number == number } })
     }
 

@@ -14,7 +14,7 @@ struct FilingForm: Page {
             period: visit.name("period"), note: visit.field("note"),
             act: ActFields(number: visit.field("act"), date: Self.day(visit.field("date")), basis: visit.field("basis"))
         )
-        let form = visit.name("form")
+        let form = FormTexts.key(in: visit)
         do throws(ProblemAnswer) {
             let _: ReportRunAnswer = try await visit.node.ask(.placeReport, names: ["form": form], body: request)
         } catch {
@@ -33,7 +33,7 @@ struct FilingForm: Page {
 
     /// - Parameter problem: reason why the last attempt was refused. The form then keeps what was typed.
     private static func page(_ visit: Visit, _ problem: ProblemAnswer?) async -> PageReply {
-        let (key, period) = (visit.name("form"), visit.name("period"))
+        let (key, period) = (FormTexts.key(in: visit), visit.name("period"))
         let figures = await counted(visit)
         let form = visit.catalogue.find(on: visit.today) { $0.form(key) }
         let name = form.map { FormTexts.name(of: $0, visit.language) } ?? key
@@ -53,7 +53,7 @@ struct FilingForm: Page {
             <div class="bar"><button class="button first">\(title)</button>\
             <a href="\(visit.link(place))">\(visit(CommonWords.cancel))</a></div>
             """
-        let fields: HTML = "<section><h2>\(visit(official))</h2>\(rows)</section>"
+        let fields: HTML = "<section><h2>\(visit(order))</h2>\(rows)</section>"
         let notes = figures.map { FormView(visit: visit, figures: $0).notes } ?? []
         let known: HTML = "<div class=\"known\">\(notes)</div>"
         let sheet = visit.form(to: place + "/place", "<div class=\"sheet\">\(fields)\(buttons)</div>")
@@ -71,7 +71,7 @@ struct FilingForm: Page {
         guard let period = ReportPeriod(visit.name("period")) else { return nil }
         do throws(ProblemAnswer) {
             return try await FormFigures(
-                form: visit.name("form"), period: period, territory: nil, figure: nil, comparesPeriods: false,
+                form: FormTexts.key(in: visit), period: period, territory: nil, figure: nil, comparesPeriods: false,
                 for: visit)
         } catch {
             return nil
@@ -109,9 +109,8 @@ struct FilingForm: Page {
             """
     }
 
-    private static let official = Labels(
-        en: "Order that makes the figures official", kk: "Сандарды ресми ететін акт",
-        ru: "Акт, который делает цифры официальными")
+    private static let order = Labels(
+        en: "Order to publish the figures", kk: "Сандарды орналастыру туралы акт", ru: "Акт о размещении цифр")
     private static let actNumber = Labels(en: "Order number", kk: "Акт нөмірі", ru: "Номер акта")
     private static let actDate = Labels(en: "Order date", kk: "Акт күні", ru: "Дата акта")
     private static let basis = Labels(en: "Basis", kk: "Негізі", ru: "Основание")

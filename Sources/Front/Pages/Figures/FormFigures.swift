@@ -28,6 +28,8 @@ struct FormFigures: Sendable {
     var rules: [String: PublicRule] = [:]
     /// Settlements on a public map, in place of their counts.
     var bands: [SettlementBand] = []
+    /// Notes on the earlier periods of a public page whose present count differs from the published one.
+    var historyNotes: [Labels] = []
     private var now: [Place: Amount] = [:]
     private var before: [Place: Amount] = [:]
 
@@ -60,7 +62,8 @@ struct FormFigures: Sendable {
             // Only the response for a single period names missing agencies.
             query["period"] = period.yearBefore.text
             earlier = await Self.optional(visit, names, query)
-            query["period"] = Trend.first(of: period, years: Trend.years(of: period, visit)).text + ".." + period.text
+            let shown = Trend.shown(upTo: period, in: form, years: Trend.years(of: period, in: form, visit))
+            query["period"] = shown.map(\.text).joined(separator: ",")
             query["indicator"] = chosen.code
             series = await Self.optional(visit, names, query)
         } else {
@@ -68,6 +71,7 @@ struct FormFigures: Sendable {
             series = nil
         }
         if isPublic { readAsPublic() }
+        nameBareCodes(in: visit.language)
         readFigures()
     }
 
@@ -133,6 +137,16 @@ struct FormFigures: Sendable {
     /// Returns the parts of the chosen figure in one breakdown, for the whole.
     func parts(_ cut: String) -> [ReportRunAnswer.Part] {
         report.parts.filter { $0.cut == cut && $0.figure.indicator == chosen.code && $0.figure.territory == whole }
+    }
+
+    /// True if the figures are those of a filing under former counting rules.
+    var isFormerCount: Bool { report.isFormerCount }
+
+    var declaration: FormDeclaration { FormDeclaration(form, from: period.firstDay, isFormerCount: isFormerCount) }
+
+    /// Explanation of a single month or quarter; nil for an official period.
+    var periodNote: Labels? {
+        (try? FormCounting(form: form, edition: edition, period: period))?.periodNote(isByFormerRules: isFormerCount)
     }
 
     /// First error in the figures.

@@ -33,7 +33,11 @@ struct FormList: Page {
             return "<tr><th scope=\"row\">\(answer.form)</th><td colspan=\"4\">\(answer.name)</td></tr>"
         }
         let address = FormAddress(form: form.key, period: FormPeriods.ended(form, on: visit.today).text).link(visit)
-        let name: HTML = "<a href=\"\(address)\">\(FormTexts.subject(form.labels, visit.language))</a>"
+        let declared = FormDeclaration(form)
+        let name: HTML = """
+            <a href="\(address)">\(FormTexts.subject(form.labels, visit.language))</a><br>\
+            <span class="hint">\(visit(declared.official == nil ? declared.summary : declared.words))</span>
+            """
         let period = visit.period(FormPeriods.ended(form, on: visit.today)).replacing(" ", with: "\u{A0}")
         let frequency = visit(form.periodicity == .monthly ? monthly : quarterly)
         let day = answer.dueDay.map { visit.number(Int(clamping: $0)) } ?? "–"

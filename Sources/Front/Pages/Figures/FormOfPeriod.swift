@@ -14,7 +14,7 @@ struct FormOfPeriod: Page {
             throw .invalid(
                 Sentence(visit(Self.noPeriod)), remedy: Sentence(visit(Self.choosePeriod)), field: "period")
         }
-        let form = visit.name("form")
+        let form = FormTexts.key(in: visit)
         if file == nil, let known = visit.catalogue.edition(on: period.lastDay).form(form), known.indicators.isEmpty {
             return Self.notCounted(known, visit)
         }
@@ -69,7 +69,7 @@ struct FormChoice: Page {
     let operations = [Contract.Operation.runReport]
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
-        let key = visit.name("form")
+        let key = FormTexts.key(in: visit)
         let found = visit.catalogue.find(on: visit.today) { $0.form(key) }
         guard let form = found else {
             throw .noSuchPage(visit)

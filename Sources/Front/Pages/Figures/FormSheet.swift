@@ -52,10 +52,11 @@ package struct FormSheet {
 
     var paper: Paper {
         var paper = Paper(language: visit.language, title: title, isWide: true)
-        paper.addressee = [visit(figures.form.layout.act ?? Self.notApproved)]
+        let act = figures.report.section == nil ? figures.form.layout.act : official?.act
+        paper.addressee = act.map { [visit($0).capitalizedFirst] } ?? []
         paper.subtitles = (title == subject ? [] : [subject]) + [scope]
         paper.signer = OfficialPaper.signer(in: visit.language)
-        paper.blocks = notes
+        paper.blocks = [.text(declaration)] + notes
         if let section = figures.report.section {
             paper.blocks += SectionSheet(section: section, visit: visit, report: figures.report).blocks
             return paper
@@ -74,14 +75,30 @@ package struct FormSheet {
 
     package var workbook: [UInt8] {
         let code = figures.form.code(in: visit.language)
-        let sheets = paper.sheets(tab: "\(visit(FormTexts.form)) \(code)")
+        let sheets = paper.sheets(tab: visit(FormTexts.form) + (code.isEmpty ? "" : " " + code))
         return WorkbookWriter.bytes(of: sheets + (figures.report.section == nil ? [tables.data] : []))
     }
 
+    /// Links to the official tables that this sheet does not show.
+    var officialTables: HTML { view.officialTables(except: figures.report.section?.code) }
+
     // MARK: Texts
 
-    /// Official name of the form, such as `Report form No. 1-M`.
+    /// Act and tables of the official report, if the sheet shows one of these tables.
+    private var official: Form.Official? {
+        figures.declaration.official.flatMap { $0.sections.contains(figures.report.section?.code ?? "") ? $0 : nil }
+    }
+
+    private var declaration: String {
+        // An official table calls its rows indicators too, so the sentence on Esep's indicators would disown it.
+        if let official { return "\(visit(figures.declaration.summary)), \(visit(official.act))." }
+        let words = visit(figures.declaration.words)
+        return figures.declaration.official != nil ? words + " " + visit(Self.printedApart) : words
+    }
+
+    /// Only an official table has the official name, such as `Report form No. 1-M`.
     private var title: String {
+        guard official != nil else { return visit(figures.declaration.titleOfIndicators) }
         let code = figures.form.code(in: visit.language)
         let words = Labels(
             en: "Report form No. \(code)", kk: "№ \(code) есеп нысаны", ru: "Отчёт по форме № \(code)")
@@ -116,7 +133,8 @@ package struct FormSheet {
                 view.undecided, figures.report.recount == nil ? "" : visit(again),
                 lacksYearBefore ? visit(Self.noYearBefore) : "",
             ]
-        return errors.map { .warning("\(visit(FormView.doNotUse)) \($0.capitalizedFirst).") }
+        let single = figures.periodNote.map { [Paper.Block.text(visit($0))] } ?? []
+        return single + errors.map { .warning("\(visit(FormView.doNotUse)) \($0.capitalizedFirst).") }
             + plain.filter { !$0.isEmpty }.map { .text($0) }
     }
 
@@ -132,8 +150,10 @@ package struct FormSheet {
     static let name = Labels(en: "Form to sign (A4)", kk: "Қол қоюға арналған нысан (A4)", ru: "Форма на подпись (A4)")
     static let workbookName = Labels(en: "Excel workbook", kk: "Excel кітабы", ru: "Книга Excel")
     static let row = Labels(en: "Row", kk: "Жол", ru: "Строка")
-    private static let notApproved = Labels(
-        en: "Layout not approved", kk: "Нысанның макеті бекітілмеген", ru: "Макет формы не утверждён")
+    private static let printedApart = Labels(
+        en: "Each official table is printed and signed separately.",
+        kk: "Әр ресми кесте бөлек басып шығарылады және оған бөлек қол қойылады.",
+        ru: "Каждая официальная таблица печатается и подписывается отдельно.")
     private static let noYearBefore = Labels(
         en: "This report cannot be calculated for the previous year.", kk: "Бұл нысан алдыңғы жыл үшін есептелмейді.",
         ru: "За предыдущий год эта форма не считается.")
@@ -146,7 +166,7 @@ struct FormSheetPage: Page {
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         guard let period = ReportPeriod(visit.name("period")) else { throw .noSuchPage(visit) }
-        let form = visit.name("form")
+        let form = FormTexts.key(in: visit)
         var query = visit.query.filter { ["territory", "section"].contains($0.key) && !$0.value.isEmpty }
         (query["period"], query["language"]) = (period.text, visit.language.rawValue)
         let report: ReportRunAnswer = try await visit.node.ask(.runReport, names: ["form": form], query: query)
@@ -160,6 +180,9 @@ struct FormSheetPage: Page {
         let paper = sheet.paper
         return .page(
             title: paper.title + ", " + visit.period(period),
-            "\(AuditedReadText.head(visit(FormSheet.name), link))<div class=\"wide answered\">\(paper.html)</div>")
+            """
+            \(AuditedReadText.head(visit(FormSheet.name), "\(link)\(sheet.officialTables)"))\
+            <div class="wide answered">\(paper.html)</div>
+            """)
     }
 }

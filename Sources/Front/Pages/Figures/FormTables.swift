@@ -130,7 +130,13 @@ struct FormTables {
                 let name = SectionSheet.name(names[code] ?? code, code: code)
                 return Line(name: name, territory: figures.whole, cut: cut, code: code)
             }
-            tables += breakdown(name(ofCut: cut), lines, of: heads.filter { $0.has(cut: cut) })
+            // Indicators can use one path for the gravest article and for all cited articles.
+            func title(_ head: IndicatorHead) -> String? {
+                head.cuts.first { $0.name == cut }.map { visit($0.labels).capitalizedFirst }
+            }
+            for own in heads.compactMap(title).unique {
+                tables += breakdown(own, lines, of: heads.filter { title($0) == own })
+            }
         }
         return tables
     }

@@ -14,8 +14,11 @@ enum FormTexts {
 
     /// Returns code and subject of a form.
     static func name(of form: Form, _ language: Language) -> String {
-        form.code(in: language) + " " + subject(form.labels, language)
+        [form.code(in: language), subject(form.labels, language)].filter { !$0.isEmpty }.joined(separator: " ")
     }
+
+    /// Returns the key of the form that the address names.
+    static func key(in visit: Visit) -> String { visit.catalogue.formKey(visit.name("form")) }
 
     /// Returns the name of a territory; for the code of the whole country, its name.
     static func territory(_ code: String, _ visit: Visit) -> String {

@@ -12,10 +12,11 @@ extension FormView {
         guard let series = figures.series else {
             return "\("<p class=\"panel\" id=\"trend\">\(visit(Self.noTrend)) \(spans)</p>", if: !isPublic)"
         }
-        var trend = Trend(series, whole: figures.whole)
+        var trend = Trend(series, of: figures.form, whole: figures.whole)
         let isShortened = !isPublic && trend.dropEmptyYears()
         return FigureDrawing(
-            title: visit(Self.byPeriod) + ": " + chosenName, drawing: trend.chart(visit, title: chosenName),
+            title: visit(trend.isCumulative ? Self.fromJanuary : Self.byPeriod) + ": " + chosenName,
+            drawing: trend.chart(visit, title: chosenName),
             note: isShortened ? visit(Self.emptyYears) : "", below: isPublic ? .empty : numbers(of: trend),
             beginsRight: trend.endsRight
         ).html
@@ -23,7 +24,8 @@ extension FormView {
 
     /// Returns the choice of the years, the days from which on figures are not comparable, and the table of the chart.
     private func numbers(of trend: Trend) -> HTML {
-        let first = Trend.first(of: figures.period, years: Trend.years(of: figures.period, visit))
+        let years = Trend.years(of: figures.period, in: figures.form, visit)
+        let first = Trend.shown(upTo: figures.period, in: figures.form, years: years).first ?? figures.period
         let breaks: [HTML] = SeriesBreaks(
             form: figures.form.key, indicator: figures.chosen.code,
             territory: visit.visitor.territory ?? visit.query["territory"],
@@ -38,7 +40,7 @@ extension FormView {
 
     private var spans: HTML {
         let links: [HTML] = Trend.spans.map { years in
-            guard years != Trend.years(of: figures.period, visit) else {
+            guard years != Trend.years(of: figures.period, in: figures.form, visit) else {
                 return " <b class=\"span\" aria-current=\"true\">\(years)</b>"
             }
             return " <a class=\"span\" href=\"\(link(years: years))#trend\">\(years)</a>"
@@ -46,6 +48,8 @@ extension FormView {
         return "\(visit(Self.yearsShown)):\(links)"
     }
 
+    private static let fromJanuary = Labels(
+        en: "Cumulative from January", kk: "Қаңтардан бастап өспелі қорытындымен", ru: "Нарастающим итогом с января")
     private static let yearsShown = Labels(en: "Years in the chart", kk: "Графиктегі жыл саны", ru: "Лет на графике")
     private static let emptyYears = Labels(
         en: "Earlier years have no records for this indicator.",
@@ -115,7 +119,10 @@ extension FormView {
             kk: "Ең ірі \(most) мән. Қалған \(rest) мән төмендегі файлдарда.",
             ru: "\(most) наибольших. Остальные (\(rest)) – в файлах ниже.")
         let note: HTML = "<p class=\"note\">\(visit(words))</p>"
-        return "<table class=\"table bars\">\(caption)<tbody>\(rows)</tbody></table>\(note, if: isLong)"
+        let isByArticle = cut.name == figures.chosen.articleCut(in: figures.edition)?.name
+        let rule: HTML? = figures.articleNote(of: figures.chosen).map { "<p class=\"note\">\(visit($0))</p>" }
+        let notes: HTML = "\(note, if: isLong)\(rule ?? .empty, if: isByArticle)"
+        return "<table class=\"table bars\">\(caption)<tbody>\(rows)</tbody></table>\(notes)"
     }
 
     /// Returns a share in tenths of a percent; nil for parts of shares and means.

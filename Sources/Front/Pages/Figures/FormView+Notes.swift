@@ -4,10 +4,38 @@ import Reports
 
 /// Sentences above the figures: whether they are official, complete and free of contradictions.
 extension FormView {
-    var notes: [HTML] { errors + [placing, changes] + completeness + [isPublic ? publicRule : questions] }
+    var notes: [HTML] {
+        errors + [declaration, singlePeriod, placing, changes] + completeness + history + [
+            isPublic ? publicRule : questions
+        ]
+    }
 
     private static func note(_ kind: String, _ text: HTML) -> HTML {
         "<p\(" class=\"\(kind)\"", if: !kind.isEmpty)>\(text)</p>"
+    }
+
+    private var history: [HTML] { figures.historyNotes.map { Self.note("warn", "\(visit($0))") } }
+
+    // MARK: Declaration
+
+    private var declaration: HTML {
+        let declared = figures.declaration
+        let links = isPublic ? .empty : officialTables()
+        let words = isPublic ? declared.siteWords : declared.words
+        return Self.note(declared.kind == .formerCount ? "warn" : "", "\(visit(words))\(links)")
+    }
+
+    /// Returns a link to the sheet of each official table.
+    func officialTables(except shown: String? = nil) -> HTML {
+        let codes = figures.declaration.official?.sections ?? []
+        let links: [HTML] = figures.form.sections.filter { codes.contains($0.code) && $0.code != shown }.map { table in
+            let address = visit.link(FormSheet.path(figures.form.key, figures.period.text, visit, section: table.code))
+            let code = table.code
+            let name = Labels(
+                en: "Official table \(code)", kk: "№ \(code) ресми кесте", ru: "Официальная таблица \(code)")
+            return " · <a href=\"\(address)\">\(visit(name))</a>"
+        }
+        return "\(links)"
     }
 
     // MARK: Errors
@@ -40,6 +68,14 @@ extension FormView {
     static let doNotUse = Labels(
         en: "Do not use these figures.", kk: "Бұл сандарды пайдаланбаңыз.", ru: "Не используйте эти цифры.")
 
+    /// Says what a single month or quarter counts, with a link to the official period.
+    private var singlePeriod: HTML {
+        guard let words = figures.periodNote else { return .empty }
+        let official = figures.period.cumulative
+        let address: HTML = " <a href=\"\(link(official))\">\(visit.period(official))</a>"
+        return Self.note("", "\(visit(words))\(address, if: !isPublic)")
+    }
+
     // MARK: Placing
 
     private var placing: HTML {
@@ -49,7 +85,11 @@ extension FormView {
 
     /// Tells officers that they see other figures than the public does.
     private var changes: HTML {
-        let indicators = Set(figures.report.checks.filter(\.isChange).map(\.indicator)).sorted()
+        let changed = Dictionary(grouping: figures.report.checks.filter(\.isChange), by: \.indicator)
+        let onlyParts = visit(Labels(en: "only its breakdown", kk: "тек бөлінісі", ru: "только разрез"))
+        let indicators = changed.map { indicator, checks in
+            checks.contains { $0.cut.isEmpty } ? indicator : "\(indicator) (\(onlyParts))"
+        }.sorted()
         guard !isPublic, !indicators.isEmpty else { return .empty }
         return Self.note("warn", "\(visit(Self.differsFromPublished)): \(short(indicators)). <code>V906</code>")
     }
@@ -85,7 +125,9 @@ extension FormView {
 
     /// Says that the first act came too late; empty if it came in time.
     private var lateness: String {
-        guard let due = dueDay, let first = figures.report.placed.first, first.date > due.text else { return "" }
+        guard !figures.report.isFiledInTime, let due = dueDay, let first = figures.report.placed.first,
+            first.date > due.text
+        else { return "" }
         let day = visit.day(due)
         let words = Labels(
             en: "The report was first published after its due date, \(day).",
@@ -97,7 +139,10 @@ extension FormView {
     private var notPlaced: String {
         // The notes on missing data say that the period is not over.
         guard visit.today > figures.period.lastDay else { return "" }
-        guard let day = dueDay.map(visit.day) else { return visit(Self.isNotPlaced) }
+        let isOwed = figures.period == ReportSchedule.period(of: figures.form, holding: figures.period.lastDay)
+        guard isOwed, !figures.report.isFiledInTime, let day = dueDay.map(visit.day) else {
+            return visit(Self.isNotPlaced)
+        }
         let words = Labels(
             en: "Not published. Due on \(day).", kk: "Әлі орналастырылмаған. Мерзімі: \(day).",
             ru: "Ещё не размещено. Срок: \(day).")

@@ -181,7 +181,7 @@ extension FormView {
                 "A record counts in the period of its accounting date. Cancelled ones do not count. Edition of \(day).",
             kk: "Жазба есепке алу күні тиесілі кезеңде саналады. Күші жойылған жазбалар саналмайды. \(day) редакциясы.",
             ru: "Запись считается в периоде своей даты учёта. Аннулированные записи не считаются. Редакция от \(day).")
-        return visit(words)
+        return ([words] + figures.heads.compactMap(figures.articleNote)).map { visit($0) }.joined(separator: " ")
     }
 
     var method: HTML {
@@ -197,7 +197,8 @@ extension FormView {
             ru: "Населённые пункты: GeoNames, CC BY 4.0.")
         let text = ([countingRule] + (isPublic ? [] : [visit(read)]) + [visit(source)]).joined(separator: " ")
         let method = FigureMethod(edition: figures.edition, language: visit.language)
-        let formulas = figures.form.indicators.map { method.html($0) }
+        // The formulas are those of the present rules.
+        let formulas = (figures.isFormerCount ? [] : figures.form.indicators).map { method.html($0) }
         return """
             <section class="panel method"><h2>\(title)</h2><p class="note">\(text)</p>\(formulas)</section>
             """

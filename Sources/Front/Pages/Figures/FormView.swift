@@ -12,6 +12,8 @@ struct FormView {
     var isPublic = false
     /// Terms of the public site.
     var terms = OpenTerms()
+    /// Last day of the newest period of the form on the public site.
+    var publishedThrough: Day?
 
     enum Order: String {
         case name
@@ -66,12 +68,10 @@ struct FormView {
 
     /// Links to the periods before and after.
     private var steps: HTML {
-        let next = figures.period.next
-        guard let length = PeriodWords.length(figures.period) else { return .empty }
-        let before = ReportPeriod(holding: figures.period.firstDay.adding(days: -1), length: length)
+        guard let (before, next) = FormPeriods.neighbours(of: figures.period, in: figures.form) else { return .empty }
         let back: HTML = "<a href=\"\(link(before))\">← \(visit.period(before))</a>"
         let on: HTML = "<span><a href=\"\(link(next))\">\(visit.period(next)) →</a></span>"
-        return "<p class=\"steps\">\(back)\(on, if: next.firstDay <= visit.today)</p>"
+        return "<p class=\"steps\">\(back)\(on, if: figures.period.lastDay < visit.today)</p>"
     }
 
     /// Returns the address of this page with another period, figure, order or length of the trend.
@@ -197,16 +197,16 @@ struct FormAddress {
 
 /// Periods that a page offers for a form.
 enum FormPeriods {
-    /// Returns the newest 14 periods of the form's own length, newest first. Then follow quarters, the first months of
-    /// a year up to the end of each of these periods, and years.
+    /// Returns the newest 14 official periods, newest first. Then follow years, and single months and quarters.
     static func offered(_ form: Form, on day: Day) -> [ReportPeriod] {
+        let running = ReportSchedule.period(of: form, holding: day)
+        let official = Array(
+            sequence(first: running) { ReportSchedule.period(of: form, before: $0.lastDay) }.prefix(14))
         let length = ReportSchedule.length(of: form)
-        let own = newest([(length, 14)], on: day)
-        let first = own + (length == .month ? newest([(.quarter, 5)], on: day) : [])
-        let soFar = own.compactMap { ReportPeriod(year: $0.year, months: $0.lastDay.civil.month) }
-        let years = newest([(.year, 3)], on: day)
-        return first + soFar.filter { !first.contains($0) && !years.contains($0) && $0.year >= day.civil.year - 1 }
-            + years
+        let others = newest([(.year, 3), (length, 14), (.quarter, length == .month ? 5 : 0)], on: day)
+        let soFar = form.isCumulative ? [] : official.map(\.cumulative)
+        var listed: Set<ReportPeriod> = []
+        return (official + others + soFar).filter { listed.insert($0).inserted }
     }
 
     /// Returns the newest periods of each length, as many as its number says.
@@ -220,10 +220,17 @@ enum FormPeriods {
         }
     }
 
-    /// Returns the newest period that has ended.
-    static func ended(_ form: Form, on day: Day) -> ReportPeriod {
-        let length = ReportSchedule.length(of: form)
-        return ReportPeriod(
-            holding: ReportPeriod(holding: day, length: length).firstDay.adding(days: -1), length: length)
+    /// Returns the newest official period that has ended.
+    static func ended(_ form: Form, on day: Day) -> ReportPeriod { ReportSchedule.period(of: form, before: day) }
+
+    /// Returns the periods before and after: official ones, or those of the same length. Returns nil if there are none.
+    static func neighbours(of period: ReportPeriod, in form: Form) -> (before: ReportPeriod, next: ReportPeriod)? {
+        if form.isCumulative, period.isCumulative {
+            let end = period.lastDay
+            return (ReportSchedule.period(of: form, before: end), ReportSchedule.period(of: form, after: end))
+        }
+        return PeriodWords.length(period).map {
+            (ReportPeriod(holding: period.firstDay.adding(days: -1), length: $0), period.next)
+        }
     }
 }

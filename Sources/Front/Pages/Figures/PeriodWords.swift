@@ -49,9 +49,14 @@ enum PeriodWords {
 
     /// Returns a name such as `March to November 2026`.
     static func name(months range: ClosedRange<Int>, of year: Int) -> Labels {
+        month(name(months: range), year: year)
+    }
+
+    /// Returns a name such as `March to November`.
+    static func name(months range: ClosedRange<Int>) -> Labels {
         let (from, to) = (months[range.lowerBound - 1], months[range.upperBound - 1])
         let both = Labels(en: "\(from.en) to \(to.en)", kk: "\(from.kk)–\(to.kk)", ru: "\(from.ru)–\(to.ru)")
-        return month(range.count == 1 ? from : both, year: year)
+        return range.count == 1 ? from : both
     }
 
     private static func month(_ month: Labels, year: Int) -> Labels {

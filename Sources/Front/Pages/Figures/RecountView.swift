@@ -50,7 +50,8 @@ struct RecountView {
 
     var reply: PageReply {
         let form = visit.catalogue.edition(on: period.lastDay).form(report.form)
-        let over = (form?.code(in: visit.language) ?? report.form) + " · " + visit.period(period)
+        let over = [form?.code(in: visit.language) ?? report.form, visit.period(period)]
+            .filter { !$0.isEmpty }.joined(separator: " · ")
         let moment = visit.moment(report.moment)
         let title = visit(
             Labels(en: "Figures as of \(moment)", kk: "\(moment) жағдайы бойынша сандар", ru: "Цифры на \(moment)"))
@@ -87,14 +88,28 @@ struct RecountView {
                     """,
                 kk: "Қайта есептелген сандар № \(act) актідегі сандардан өзгеше. Ресми сандар – актідегі сандар.",
                 ru: "Пересчитанные цифры отличаются от акта № \(act). Официальными остаются цифры акта.")
-            notes.append("<p\(" class=\"bad\"", if: differs)>\(visit(differs ? other : same))</p>")
+            let kind: HTML = " class=\"\(report.hasNewRules ? "warn" : "bad")\""
+            notes.append("<p\(kind, if: differs)>\(visit(differs ? other : same)) \(filedTotals)</p>")
         }
+        if let words = report.periodNote { notes.append("<p>\(words)</p>") }
         if recount.destructions > 0 { notes.append("<p class=\"warn\">\(visit(Self.destroyed))</p>") }
         if !report.missing.isEmpty || !report.unfinished.isEmpty {
             notes.append("<p class=\"warn\">\(visit(Self.incomplete))</p>")
         }
         for mark in report.gapMarks { notes.append("<p class=\"warn\">\(visit(mark)).</p>") }
         return notes
+    }
+
+    /// Values of the order for the totals that the recount does not reproduce.
+    private var filedTotals: String {
+        let whole = report.figures.first?.territory
+        return report.figures.filter { $0.territory == whole }.compactMap { figure -> String? in
+            let check = report.checks.first {
+                $0.isChange && $0.indicator == figure.indicator && $0.territory == whole && $0.cut.isEmpty
+            }
+            guard let check, let scale = Amount(figure.value)?.scale else { return nil }
+            return figure.indicator + ": " + visit.amount(Amount(check.expected, scale: scale))
+        }.joined(separator: "; ")
     }
 
     private var ways: HTML {

@@ -9,30 +9,52 @@ struct Trend {
     /// Names of the places, such as the months. A trend of whole years has one place for each year instead.
     private(set) var periods: [ReportPeriod] = []
     private var isOneLine = false
+    /// True if each value counts from January.
+    private(set) var isCumulative = false
 
     /// - Parameters:
     ///   - series: report over several periods with one figure.
+    ///   - form: form of the report.
     ///   - whole: territory to show.
-    init(_ series: ReportRunAnswer, whole: String) {
+    init(_ series: ReportRunAnswer, of form: Form, whole: String) {
         let figures = series.figures.filter { $0.territory == whole }
         let found = figures.compactMap { figure -> (ReportPeriod, Amount?)? in
             figure.period.flatMap { ReportPeriod($0) }.map { ($0, Amount(figure.value)) }
         }
         guard let last = found.last?.0 else { return }
-        let perYear = PeriodWords.length(last)?.perYear ?? 1
-        guard perYear > 1, let length = PeriodWords.length(last) else {
+        isCumulative = Self.countsFromJanuary(last, in: form)
+        periods = Self.places(of: last, in: form)
+        guard periods.count > 1 else {
             (periods, isOneLine) = (found.map(\.0), true)
             years = [(last.year, found.map(\.1))]
             return
         }
-        periods = (1...perYear).compactMap { ReportPeriod(year: last.year, length: length, ordinal: $0) }
         let values = Dictionary(found, uniquingKeysWith: { first, _ in first })
         for year in Set(found.map(\.0.year)).sorted() {
-            let own = (1...perYear).map { ordinal in
-                ReportPeriod(year: year, length: length, ordinal: ordinal).flatMap { values[$0] ?? nil }
-            }
+            let own = periods.map { values[Self.moved($0, to: year)] ?? nil }
             years.append((year, own))
         }
+    }
+
+    /// Returns true if the trend of a period has the official periods. That of a whole year has years.
+    private static func countsFromJanuary(_ period: ReportPeriod, in form: Form) -> Bool {
+        let months = period.lastDay.civil.month
+        return form.isCumulative && period.isCumulative && months < 12
+            && months.isMultiple(of: ReportSchedule.length(of: form).rawValue)
+    }
+
+    /// Returns the points of the line of a period's year.
+    private static func places(of period: ReportPeriod, in form: Form) -> [ReportPeriod] {
+        let isCumulative = countsFromJanuary(period, in: form)
+        guard let length = isCumulative ? ReportSchedule.length(of: form) : PeriodWords.length(period) else {
+            return [period]
+        }
+        let singles = (1...length.perYear).compactMap { ReportPeriod(year: period.year, length: length, ordinal: $0) }
+        return isCumulative ? singles.map(\.cumulative) : singles
+    }
+
+    private static func moved(_ period: ReportPeriod, to year: Int) -> ReportPeriod {
+        (0..<max(0, period.year - year)).reduce(period) { period, _ in period.yearBefore }
     }
 
     /// Drops the first years if they have only zeros: the store cannot tell them from years before its first card.
@@ -49,24 +71,21 @@ struct Trend {
     static let spans = [2, 3, 5, 10]
 
     /// Returns the number of years that the address asks for.
-    static func years(of period: ReportPeriod, _ visit: Visit) -> Int {
-        spans.first { String($0) == visit.query["years"] } ?? usualYears(of: period)
+    static func years(of period: ReportPeriod, in form: Form, _ visit: Visit) -> Int {
+        spans.first { String($0) == visit.query["years"] } ?? usualYears(of: period, in: form)
     }
 
     /// Periods that a year has once need more years for a line.
-    private static func usualYears(of period: ReportPeriod) -> Int {
-        PeriodWords.length(period) ?? .year == .year ? 5 : 2
+    private static func usualYears(of period: ReportPeriod, in form: Form) -> Int {
+        places(of: period, in: form).count == 1 ? 5 : 2
     }
 
-    /// Returns the first period of a trend.
-    static func first(of period: ReportPeriod, years: Int? = nil) -> ReportPeriod {
-        let years = years ?? usualYears(of: period)
-        if let length = PeriodWords.length(period), length != .year,
-            let first = ReportPeriod(year: period.year + 1 - years, length: length, ordinal: 1)
-        {
-            return first
-        }
-        return (1..<years).reduce(period) { period, _ in period.yearBefore }
+    /// Returns the periods of a trend that ends with a period, oldest first.
+    static func shown(upTo period: ReportPeriod, in form: Form, years: Int? = nil) -> [ReportPeriod] {
+        let first = period.year + 1 - (years ?? usualYears(of: period, in: form))
+        let own = places(of: period, in: form)
+        return (first...period.year).flatMap { year in own.map { moved($0, to: year) } }
+            .filter { $0.lastDay <= period.lastDay }
     }
 
     /// True if the newest value is in the right half of the chart. In spring, the line of the year is at the left.
@@ -79,9 +98,14 @@ struct Trend {
             )
         }
         let chart = LineChart(
-            marks: periods.map { PeriodWords.mark($0, visit.language) }, lines: lines,
+            marks: periods.map { PeriodWords.mark(isCumulative ? Self.lastMonth(of: $0) : $0, visit.language) },
+            lines: lines,
             sentence: title + ". " + sentence(visit))
         return chart.drawing { visit.amount(Amount(Int64($0.rounded()))) }
+    }
+
+    private static func lastMonth(of period: ReportPeriod) -> ReportPeriod {
+        ReportPeriod(holding: period.lastDay, length: .month)
     }
 
     /// Returns the newest value and the value of the same period a year before.
@@ -97,10 +121,11 @@ struct Trend {
     /// Returns a table with a row for each period and a column for each year.
     func table(_ visit: Visit, caption: String, write: (Amount?, ReportPeriod) -> HTML) -> HTML {
         let rows: [HTML] = periods.enumerated().map { place, period in
-            let name = isOneLine ? visit.period(period) : PeriodWords.placeName(period)[visit.language].capitalizedFirst
+            let short =
+                isCumulative ? PeriodWords.name(months: 1...period.lastDay.civil.month) : PeriodWords.placeName(period)
+            let name = isOneLine ? visit.period(period) : short[visit.language].capitalizedFirst
             let cells: [HTML] = years.map { year, values in
-                let own = (0..<max(0, period.year - year)).reduce(period) { period, _ in period.yearBefore }
-                return "<td>\(write(values[place], own))</td>"
+                "<td>\(write(values[place], Self.moved(period, to: year)))</td>"
             }
             return "<tr><th scope=\"row\">\(name)</th>\(cells)</tr>"
         }

@@ -208,9 +208,10 @@ enum AccountView {
             ? "" : AuditedReadWords(visit).beside(until: entry.until, ended: entry.ended, entry.remarks, entry.grounds)
         let former = entry.formerState.map { $0.isEmpty ? "–" : AuditedReadWords(visit).state($0, of: entry.type) }
         let before: HTML = former.map { "<span class=\"hint\">\($0) →</span> " } ?? ""
+        let standing = AuditedReadWords(visit).standing(entry.standing, of: entry.number)
         let mark: HTML = " class=\"wanted\""
         return "\(before)<b\(mark, if: entry.isOpenSearch)>\(entry.state.isEmpty ? "–" : state)</b>"
-            + "\(beside)\(conflict, if: entry.isConflict)"
+            + "\(beside)\(standing)\(conflict, if: entry.isConflict)"
     }
 
     static func history(_ entry: AccountAnswer, _ visit: Visit) -> HTML {

@@ -5,6 +5,7 @@ import Law
 struct ApprovalsPage: Page {
     let path = "approvals/{approval}"
     let operations = [Contract.Operation.listApprovals]
+    let formOperations = [Contract.Operation.decideApproval]
 
     /// Code of the problem with which a node says that it has stored a request.
     static let waits = "needs-second-officer"

@@ -32,7 +32,8 @@ enum AuditLogTexts {
         [
             none, hidden, session, RecordPage.purpose, RecordPaperPage.purpose, DiscrepancyPage.purpose,
             DiscrepancyList.title,
-            CorrectRecord.title, CancelRecord.title, JoinRecords.title, CardDraft.nextCard, OpeningCard.purpose,
+            CorrectRecord.title, CancelRecord.title, CancelRecord.restoringTitle, JoinRecords.title, CardDraft.nextCard,
+            OpeningCard.purpose,
             PersonalWords.check, notices, delivered, permitted, expired,
         ] + AuditedReadForm.purposes
 

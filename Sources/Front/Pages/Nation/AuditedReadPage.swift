@@ -87,7 +87,8 @@ extension AuditedReadPage {
         } catch {
             form.problems = [AuditedReadProblem(error, visit)]
             let cards = error.local.map { LocalCards(found: $0, visit: visit).offline } ?? .empty
-            return .page(title: title, question(title, form, above: cards), status: error.status)
+            let above = cards + CertificatePage.remarks(error.forOfficer, visit)
+            return .page(title: title, question(title, form, above: above), status: error.status)
         }
     }
 
@@ -156,7 +157,10 @@ extension AuditedReadPage {
     private func gone(_ title: String, _ key: String, _ visit: Visit) async -> PageReply {
         let outcomes = await visit.answers.outcomes(of: key, for: visit)
         let done: [HTML] = outcomes.map { "<p class=\"remark done\" role=\"status\">\(visit($0))</p>" }
-        let note: HTML = "\(done)<p class=\"refusal\" role=\"status\">\(visit(AuditedReadText.gone))</p>"
+        let expired: HTML = "<p class=\"refusal\" role=\"status\">\(visit(AuditedReadText.gone))</p>"
+        // A block ends the answer from which it was made. A refusal under its result would look like a failure.
+        let closed: HTML = "\(done)<p class=\"note\">\(visit(AuditedReadText.closed))</p>"
+        let note = outcomes.isEmpty ? expired : closed
         return .page(
             title: title, question(title, AuditedReadForm(visit: visit), above: note),
             status: outcomes.isEmpty ? 404 : 200)

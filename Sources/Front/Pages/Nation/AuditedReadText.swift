@@ -39,6 +39,9 @@ enum AuditedReadText {
     }
 
     static let show = Labels(en: "Show", kk: "Көрсету", ru: "Показать")
+    static let closed = Labels(
+        en: "To see the present data, send a new query.", kk: "Қазіргі деректерді көру үшін жаңа сұрау жіберіңіз.",
+        ru: "Чтобы увидеть текущие данные, отправьте новый запрос.")
     static let gone = Labels(
         en: """
             This result has expired. No new query was sent. Results about persons are kept for ten minutes, or until \

@@ -50,6 +50,11 @@ struct AuditedReadWords {
         code == AccountType.cancelledState || knownState(code, of: type)?.isEnd == true
     }
 
+    /// True if a card has ended the entry, or if its conviction or penalty no longer counts.
+    func isEnded(_ account: SubjectAnswer.Account) -> Bool {
+        isEnded(account.state, of: account.type) || account.standing?.isOver == true
+    }
+
     private func knownState(_ code: String, of type: String) -> AccountType.State? {
         known { edition in
             edition.accountTypes.lazy.filter { $0.code == type }.flatMap(\.states).first { $0.code == code }
@@ -67,6 +72,17 @@ struct AuditedReadWords {
         let last: HTML = text.map { " <span class=\"hint\">\($0)</span>" } ?? ""
         let texts = WantedWords(visit.catalogue, visit.language, on: visit.today).remarks(remarks, grounds)
         return texts.reduce(last) { "\($0)<span class=\"remark warn block\">\($1.capitalizedFirst)</span>" }
+    }
+
+    /// Returns the standing of an entry, and each fact that an officer needs to decide it.
+    func standing(_ standing: StandingAnswer?, of entry: String) -> HTML {
+        guard let standing else { return .empty }
+        let text = standing.words(in: visit.language).capitalizedFirst
+        let isForOfficer = standing.status == .undecided || standing.decision != nil
+        let link = isForOfficer ? StandingPage.link(to: entry, visit) : HTML.empty
+        guard standing.status == .undecided else { return "<br>\(text) \(link)" }
+        let lines = [text] + standing.missing.map { $0.words(in: visit.language) }
+        return lines.reduce(HTML.empty) { "\($0)<span class=\"remark warn block\">\($1)</span>" } + link
     }
 
     private static let until = Labels(en: "until", kk: "соңғы күні", ru: "до")

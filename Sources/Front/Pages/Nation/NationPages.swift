@@ -5,6 +5,6 @@ enum NationPages {
         ComparePage(), DisclosurePage(), CertificatePage(), RestrictionCasesPage(), RestrictionCasePage(),
         RestrictionPage(), PersonalExpiredPage(),
         PublicListPage(), AuditLogPage(), ProofsPage(), EvidencePage(), ApprovalsPage(), OutboxPage(), SendersPage(),
-        OfficersPage(), PersonListPage(), PlatePage(), ResourcesPage(),
+        OfficersPage(), PersonListPage(), PlatePage(), ResourcesPage(), StandingPage(),
     ]
 }

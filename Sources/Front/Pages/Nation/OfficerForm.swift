@@ -42,7 +42,9 @@ enum OfficerForm {
                 """
         case .reset: return accessRows(form)
         case .disable: return .empty
-        case .token: return form.row("sender", sender) + form.day("to", lastDay, isOptional: false)
+        case .token:
+            return form.row("sender", sender, hint: senderHint, isOptional: true)
+                + form.day("to", lastDay, isOptional: false)
         }
     }
 
@@ -94,8 +96,7 @@ enum OfficerForm {
                 en: "Disable an officer", kk: "Қызметкердің рұқсатын тоқтату", ru: "Прекратить доступ сотрудника")
         case .token:
             Labels(
-                en: "Issue an API token to an agency", kk: "Органның бағдарламасына токен беру",
-                ru: "Выдать токен программе органа")
+                en: "Issue an API token", kk: "Бағдарламаға токен беру", ru: "Выдать токен программе")
         }
     }
 
@@ -119,4 +120,8 @@ enum OfficerForm {
     private static let certificate = Labels(
         en: "Sign-in certificate", kk: "Кіруге арналған сертификат", ru: "Сертификат для входа")
     private static let sender = Labels(en: "Sender code", kk: "Жіберушінің коды", ru: "Код отправителя")
+    private static let senderHint = Labels(
+        en: "Leave empty for an analyst's token, which reads only feeds and figures",
+        kk: "Талдаушының токені үшін бос қалдырыңыз: ол тек деректер ағыны мен көрсеткіштерді оқиды",
+        ru: "Оставьте пустым для токена аналитика: он читает только выгрузки и показатели")
 }

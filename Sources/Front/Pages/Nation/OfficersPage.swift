@@ -6,6 +6,7 @@ import Law
 struct OfficersPage: Page {
     let path = "officers"
     let operations = [Contract.Operation.listOfficers]
+    let formOperations = [Contract.Operation.changeOfficer]
     let menu: MenuEntry? = MenuEntry(Self.name, place: 170)
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {

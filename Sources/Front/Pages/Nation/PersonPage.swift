@@ -134,7 +134,7 @@ extension PersonPage {
         en: "Search for a person or for an organisation. Clear the fields of one of them.",
         kk: "Не адамды, не ұйымды іздеңіз. Біреуінің өрістерін тазалаңыз.",
         ru: "Ищите либо лицо, либо организацию. Очистите поля одного из них.")
-    private static let patronymic = Labels(en: "Father's name", kk: "Әкесінің аты", ru: "Отчество")
+    static let patronymic = Labels(en: "Father's name", kk: "Әкесінің аты", ru: "Отчество")
     private static let document = Labels(
         en: "Passport or identity card", kk: "Паспорт немесе жеке куәлік", ru: "Паспорт или удостоверение личности")
     private static let aloneToo = Labels(

@@ -80,10 +80,12 @@ package struct RegisterWorkbook {
         let facts = entry.search.map(WantedWords(catalogue, language, on: today).facts) ?? []
         var remarks = WantedWords(catalogue, language, on: today).remarks(entry.remarks, entry.grounds)
         if entry.isConflict { remarks.append(AccountView.disagrees[language]) }
+        remarks += (entry.standing?.missing ?? []).map { $0.words(in: language) }
         remarks += (entry.search?.disputedBy ?? []).map { "\(Self.restricted[language]): \($0.act)" }
         let place = catalogue.newest.regions.first { $0.code == entry.territory }?.labels[language] ?? entry.territory
         let left = (entry.substance?.sums ?? []).map { "\(Self.unpaid[language]): \($0.left) \($0.currency)" }
-        let details = facts.map { "\($0.name): \($0.text)" } + left
+        let standing = entry.standing.map { [$0.words(in: language)] } ?? []
+        let details = standing + facts.map { "\($0.name): \($0.text)" } + left
         let cells: [String?] = [
             entry.number, WantedWords.subject(of: entry, in: language), state.joined(separator: " → "),
             remarks.joined(separator: "; "), place, entry.opened, entry.ended ?? entry.until,

@@ -8,7 +8,7 @@ struct RequestList {
 
     /// Returns nil if this node cannot list the requests for the visitor. `WaitingList` then has their number.
     init?(_ visit: Visit) async {
-        guard visit.visitor.place == nil, visit.may(.listApprovals),
+        guard visit.may(.listApprovals),
             let all: [ApprovalAnswer] = try? await visit.node.list(.listApprovals)
         else { return nil }
         self.visit = visit

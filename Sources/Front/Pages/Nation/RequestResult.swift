@@ -22,6 +22,7 @@ struct RequestResult {
     }
 
     private func next(_ visit: Visit) -> HTML {
+        if kept.answer["ends_setup"] == .bool(true) { return "<p class=\"remark warn\">\(visit(SetupWords.ended))</p>" }
         // The page of a matter says on which nodes the data are gone.
         if case .integer(let matter)? = kept.answer["matter"] {
             let name = visit(PersonalWords.matter) + " № \(matter)"

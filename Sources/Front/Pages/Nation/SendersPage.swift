@@ -5,6 +5,7 @@ import Law
 struct SendersPage: Page {
     let path = "senders"
     let operations = [Contract.Operation.listSenders]
+    let formOperations = [Contract.Operation.registerSender, .revokeSender]
     let menu: MenuEntry? = MenuEntry(Self.name, place: 335)
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
@@ -14,8 +15,9 @@ struct SendersPage: Page {
     func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         do throws(ProblemAnswer) {
             let act = try ActRows.act(visit)
-            if visit.field("verb") == Self.revoke {
-                let request = SenderRevokeRequest(certificateID: nil, act: act)
+            if [Self.revoke, Self.withdraw].contains(visit.field("verb")) {
+                let isWhole = visit.field("verb") == Self.withdraw
+                let request = SenderRevokeRequest(certificateID: nil, registration: isWhole ? true : nil, act: act)
                 let _: SenderAnswer = try await visit.node.ask(
                     .revokeSender, names: ["code": visit.field("code")], body: request)
             } else {
@@ -42,15 +44,33 @@ struct SendersPage: Page {
 
     private func page(_ form: AuditedReadForm) async throws(ProblemAnswer) -> HTML {
         let visit = form.visit
-        let senders: [SenderAnswer] = try await visit.node.list(.listSenders)
-        let rows = senders.map { Self.row($0, visit) }
+        let senders: [SenderAnswer] = try await visit.node.list(.listSenders, query: ["unregistered": "true"])
+        let rows = senders.filter { $0.review != SenderAnswer.unregistered }.map { Self.row($0, visit) }
         let heads = [CommonWords.sender, Self.certificates, Self.owed, PersonalWords.act]
         let table = AuditedReadText.table(visit(Self.name), heads, rows, visit)
         let none: HTML = "<p>\(visit(Self.none))</p>"
         return """
             \(AuditedReadText.head(visit(Self.name), "\(visit(Self.meaning))"))<div class="wide">\(form.summary)\
-            <div class="panel">\(rows.isEmpty ? none : table)</div>\
+            <div class="panel">\(rows.isEmpty ? none : table)</div>\(Self.review(senders, visit))\
             \(controls(form), if: visit.may(.registerSender))</div>
+            """
+    }
+
+    /// Returns the table of the senders that no officer has registered; nothing if there are none.
+    private static func review(_ senders: [SenderAnswer], _ visit: Visit) -> HTML {
+        let rows: [HTML] = senders.filter { $0.review != nil }.map { sender in
+            let unknown = sender.resembles.map { visit(Self.lookAlike) + " " + $0 } ?? visit(Self.unregistered)
+            let state = sender.review == SenderAnswer.automatic ? visit(Self.automatic) : unknown
+            let counts = [sender.cards, sender.heldCards].map { count in count.map { visit.number(Int($0)) } ?? "–" }
+            return """
+                <tr><th scope="row">\(sender.code)</th><td>\(state)</td><td>\(counts[0])</td><td>\(counts[1])</td></tr>
+                """
+        }
+        guard !rows.isEmpty else { return "" }
+        let heads = [CommonWords.sender, Self.registration, Self.submitted, Self.held]
+        return """
+            <h2>\(visit(Self.toReview))</h2><p>\(visit(Self.reviewHint))</p>\
+            <div class="panel">\(AuditedReadText.table(visit(Self.toReview), heads, rows, visit))</div>
             """
     }
 
@@ -64,10 +84,11 @@ struct SendersPage: Page {
         let place = sender.territory.isEmpty ? "" : ". " + FormTexts.territory(sender.territory, visit)
         let cards = sender.owes.joined(separator: ", ").replacing(everyQuarter[.en], with: visit(everyQuarter))
         let owes = sender.owes.isEmpty ? "–" : cards + place
+        let order = sender.review == nil ? sender.act : visit(Self.automatic)
         return """
             <tr><th scope="row">\(sender.name)<br><span class="hint">\(sender.code)</span></th>\
             <td>\(certificates.isEmpty ? "–" : list)</td><td>\(owes)</td>\
-            <td>\(sender.act), \(visit.day(sender.date))</td></tr>
+            <td>\(order), \(visit.day(sender.date))</td></tr>
             """
     }
 
@@ -82,7 +103,8 @@ struct SendersPage: Page {
             \(form.territory("territory", CommonWords.territory))\(file)\(form.day("to", Self.lastDay))\
             \(ActRows.html(form))</section>\
             <div class="bar"><button class="button first">\(visit(Self.register))</button> \
-            <button class="button" name="verb" value="\(Self.revoke)">\(visit(Self.revokeAll))</button></div></div>
+            <button class="button" name="verb" value="\(Self.revoke)">\(visit(Self.revokeAll))</button> \
+            <button class="button" name="verb" value="\(Self.withdraw)">\(visit(Self.withdrawAll))</button></div></div>
             """
         return visit.form(to: path, sendsFiles: true, content)
     }
@@ -90,6 +112,7 @@ struct SendersPage: Page {
 
 extension SendersPage {
     private static let revoke = "revoke"
+    private static let withdraw = "withdraw"
     /// Text that ends a duty, because an empty field changes nothing.
     private static let nothing = "-"
     /// Ending of a card that is due every quarter. Requests and answers have the English one.
@@ -122,6 +145,25 @@ extension SendersPage {
         en: "Choose the certificate that expires on this date.", kk: "Осы күні аяқталатын сертификатты таңдаңыз.",
         ru: "Выберите сертификат, который заканчивается в этот день.")
     private static let register = Labels(en: "Register", kk: "Тіркеу", ru: "Зарегистрировать")
+    private static let toReview = Labels(
+        en: "Senders to review", kk: "Тексерілетін жіберушілер", ru: "Отправители для проверки")
+    private static let reviewHint = Labels(
+        en: "Register each real sender: its held cards then count. Withdraw a wrong registration. "
+            + "Confirm the cards of a look-alike under Held cards, or cancel them.",
+        kk: "Әр нақты жіберушіні тіркеңіз: оның тоқтатылған карточкалары есепке алынады. Қате тіркеуді жойыңыз. "
+            + "Ұқсас кодтың тоқтатылған карточкаларын растаңыз не жойыңыз.",
+        ru: "Зарегистрируйте каждого настоящего отправителя: его приостановленные карточки будут учтены. "
+            + "Ошибочную регистрацию отмените. Приостановленные карточки похожего кода подтвердите или аннулируйте.")
+    private static let registration = Labels(en: "Registration", kk: "Тіркелуі", ru: "Регистрация")
+    private static let automatic = Labels(
+        en: "automatic, at the end of setup", kk: "баптау аяқталғанда автоматты түрде",
+        ru: "автоматически, по окончании настройки")
+    private static let unregistered = Labels(en: "not registered", kk: "тіркелмеген", ru: "не зарегистрирован")
+    private static let lookAlike = Labels(en: "look-alike of", kk: "мына кодқа ұқсас:", ru: "похож на")
+    private static let submitted = Labels(en: "Submitted cards", kk: "Тапсырылған карточкалар", ru: "Сдано карточек")
+    private static let held = Labels(en: "Held cards", kk: "Тоқтатылған карточкалар", ru: "Приостановлено карточек")
+    private static let withdrawAll = Labels(
+        en: "Withdraw its registration", kk: "Тіркеуін жою", ru: "Отменить регистрацию отправителя")
     private static let revokeAll = Labels(
         en: "Revoke its certificates", kk: "Сертификаттарын қайтарып алу", ru: "Отозвать сертификаты отправителя")
 }

@@ -62,7 +62,8 @@ struct SubjectComparison {
         let lines: [HTML] = side.accounts.sorted { $0.isOpenSearch && !$1.isOpenSearch }.map { entry in
             let text: HTML = "\(words.entry(entry.state, of: entry.type))"
             let state: HTML = entry.isOpenSearch ? "<b class=\"wanted\">\(text)</b>" : text
-            return "<p>\(state) <span class=\"hint\">\(entry.number)</span></p>"
+            let standing = words.standing(entry.standing, of: entry.number)
+            return "<p>\(state) <span class=\"hint\">\(entry.number)</span>\(standing)</p>"
         }
         return "\(lines)"
     }

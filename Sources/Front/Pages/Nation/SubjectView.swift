@@ -67,9 +67,10 @@ struct SubjectView {
                 let beside = words.beside(until: account.until, ended: account.ended, account.remarks, account.grounds)
                 let details = words.about(account.substance) + WantedView(visit).card(account.search, nil)
                 return """
-                    <div>\(words.isEnded(account.state, of: account.type) ? text : "<b>\(text)</b>") \
-                    <span class="num">\(account.number)</span>\(beside)\(details, if: account.isOpenSearch)\
-                    \(button(account))</div>
+                    <div>\(words.isEnded(account) ? text : "<b>\(text)</b>") \
+                    <span class="num">\(account.number)</span>\(beside)\
+                    \(words.standing(account.standing, of: account.number))\
+                    \(details, if: account.isOpenSearch)\(button(account))</div>
                     """
             }
             return """
@@ -103,8 +104,8 @@ struct SubjectView {
         guard !subject.accounts.isEmpty else {
             return "<section class=\"panel\"><h2>\(visit(Self.noAccounts))</h2></section>"
         }
-        let ended = subject.accounts.filter { words.isEnded($0.state, of: $0.type) }
-        let open = subject.accounts.filter { !words.isEnded($0.state, of: $0.type) }
+        let ended = subject.accounts.filter { words.isEnded($0) }
+        let open = subject.accounts.filter { !words.isEnded($0) }
             .sorted { $0.isOpenSearch && !$1.isOpenSearch }
         let rows: [HTML] = (open + ended).enumerated().map { place, account in
             let name = words.state(account.state, of: account.type)
@@ -113,7 +114,7 @@ struct SubjectView {
             let state: HTML = place < open.count ? "<b\(mark, if: account.isOpenSearch)>\(name)</b>" : "\(name)"
             return """
                 <tr><th scope="row">\(shortName(of: account))</th>\
-                <td>\(state)\(beside)\
+                <td>\(state)\(beside)\(words.standing(account.standing, of: account.number))\
                 \(words.about(account.substance))\(WantedView(visit).card(account.search, account.tie))</td>\
                 <td class="num">\(account.number)</td><td>\(button(account))</td></tr>
                 """

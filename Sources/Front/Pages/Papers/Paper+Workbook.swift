@@ -99,7 +99,7 @@ private struct PaperPages {
         var format = Format()
         format.wraps = true
         change(&format)
-        add([.init(.text(text), format, width: sheet.columns.count)], isBound: isBound)
+        add([.init(.text(OfficialPaper.escaped(text)), format, width: sheet.columns.count)], isBound: isBound)
     }
 
     mutating func addHead(of paper: Paper) {
@@ -134,7 +134,8 @@ private struct PaperPages {
         let first = sheet.rows.count
         for row in table.heads {
             let cells = row.map {
-                WrittenSheet.Cell(.text($0?.text ?? ""), head, width: $0?.width ?? 1, depth: $0?.depth ?? 1)
+                WrittenSheet.Cell(
+                    .text(OfficialPaper.escaped($0?.text ?? "")), head, width: $0?.width ?? 1, depth: $0?.depth ?? 1)
             }
             add(cells, isBound: sheet.rows.count > first)
         }
@@ -151,7 +152,8 @@ private struct PaperPages {
                 if cell.isFigure {
                     (format.alignment, format.wraps, format.decimals) = (.right, false, cell.amount?.scale)
                 }
-                let value: WorkbookWriter.Cell = cell.amount.map { .number($0.json.line) } ?? .text(cell.text)
+                let value: WorkbookWriter.Cell =
+                    cell.amount.map { .number($0.json.line) } ?? .text(OfficialPaper.escaped(cell.text))
                 return WrittenSheet.Cell(value, format, width: row.cells.count == 1 ? table.width : 1)
             }
             let isAtEdge = place == 0 || place == table.rows.count - 1

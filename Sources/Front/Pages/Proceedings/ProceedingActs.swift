@@ -28,11 +28,10 @@ struct ProceedingActs {
         return buttons.isEmpty ? .empty : "<div class=\"acts\">\(buttons)</div>"
     }
 
-    /// Returns true if a possible step states this act, this node can carry the act out, and the officer has seen
-    /// whom the card names.
+    /// Returns true if a possible step states this act, and the officer has seen whom the card names.
     private func needs(_ act: Proceeding.Need.Act) -> Bool {
         let edition = ProceedingWords(visit).edition(with: found.line.kind)
-        guard visit.visitor.place == nil, !found.isClosed, !card.isWithheld else { return false }
+        guard !found.isClosed, !card.isWithheld else { return false }
         let steps = edition.proceeding(openedBy: found.line.kind)?.steps ?? []
         return steps.flatMap(\.needs).contains { $0.test == .act(act) }
     }

@@ -10,7 +10,7 @@ struct ProceedingHeading {
 
     /// Returns the number of the waiting request for a step of the proceeding.
     static func request(in found: ProceedingAnswer, _ visit: Visit) async -> UInt64? {
-        guard found.next.contains(where: \.needsSecondOfficer), visit.visitor.place == nil, visit.may(.listApprovals),
+        guard found.next.contains(where: \.needsSecondOfficer), visit.may(.listApprovals),
             let all: [ApprovalAnswer] = try? await visit.node.list(.listApprovals)
         else { return nil }
         let numbers = [found.line.number, found.line.provisional].compactMap { $0.map(JSONValue.string) }

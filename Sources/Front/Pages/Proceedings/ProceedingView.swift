@@ -128,8 +128,17 @@ struct ProceedingView {
     }
 
     private func canTake(_ next: ProceedingAnswer.Next) -> Bool {
-        let isHere = next.place != Proceeding.Step.Place.centre.rawValue || visit.visitor.place == nil
-        return isHere && next.roles.contains(visit.visitor.role.rawValue) && visit.may(.takeStep)
+        isOfRole(next) && obstacle(to: next) == nil
+    }
+
+    private func isOfRole(_ next: ProceedingAnswer.Next) -> Bool {
+        next.roles.contains(visit.visitor.role.rawValue) && visit.may(.takeStep)
+    }
+
+    private func obstacle(to next: ProceedingAnswer.Next) -> FormObstacle? {
+        guard next.place == Proceeding.Step.Place.centre.rawValue, visit.visitor.place != nil else { return nil }
+        guard Contract.Operation.takeStep.isForwarded(for: visit.visitor.role) else { return .onlyAtCentre }
+        return FormObstacle(forwarding: [.takeStep], visit)
     }
 
     private var steps: HTML {
@@ -148,9 +157,8 @@ struct ProceedingView {
         let name = words.act(next)
         let second: HTML = " <span class=\"hint\">\(visit(StepForm.second))</span>"
         guard canTake(next) else {
-            let isCentral = next.place == Proceeding.Step.Place.centre.rawValue
-            let place: HTML = " \(visit(Self.atCentre))"
-            let who: HTML = "\(visit(Self.takenBy)) \(words.roles(next.roles)).\(place, if: isCentral)"
+            let reason = isOfRole(next) ? obstacle(to: next)?.text(visit) : nil
+            let who = reason ?? "\(visit(Self.takenBy)) \(words.roles(next.roles))."
             return "\(name) <span class=\"hint\">\(who)</span>\(second, if: next.needsSecondOfficer)"
         }
         let isOpen = form.map { StepForm.name(of: $0.next) == StepForm.name(of: next) } ?? false
@@ -206,6 +214,4 @@ extension ProceedingView {
     private static let noStep = Labels(
         en: "No further step is possible.", kk: "Бұдан әрі қадам жасалмайды.", ru: "Дальнейших шагов нет.")
     private static let takenBy = Labels(en: "Taken by:", kk: "Қадамды жасайтын:", ru: "Делает:")
-    private static let atCentre = Labels(
-        en: "Only at the centre.", kk: "Тек орталықта.", ru: "Только в центре.")
 }

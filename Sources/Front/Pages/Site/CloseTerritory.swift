@@ -1,7 +1,7 @@
 import Contract
 import Law
 
-/// Closes a territorial body, whose records another body can get. A trial shows first what would be lost.
+/// Closes a territorial body, whose records another body can get. A trial shows what is outstanding.
 struct CloseTerritory: Page {
     let path = "cluster/{territory}/close"
     let operations = [Contract.Operation.changeBody]
@@ -22,9 +22,10 @@ struct CloseTerritory: Page {
     func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         let successor = visit.field("successor")
         do throws(ProblemAnswer) {
-            let request = BodyChangeRequest(
+            var request = BodyChangeRequest(
                 verb: .retire, territory: visit.name("territory"), successor: successor.isEmpty ? nil : successor,
                 isDryRun: visit.field("verb") == ActRows.trial, act: try ActRows.act(visit))
+            request.force = visit.field("force")
             let answer: BodyAnswer = try await visit.node.ask(.changeBody, body: request)
             let key = await visit.answers.keep(answer.json, for: visit)
             return .redirect(visit.link(AuditedReadText.path(visit)) + "?answer=" + key)
@@ -43,6 +44,7 @@ struct CloseTerritory: Page {
         let content: HTML = """
             <div class="sheet"><section>\
             \(form.choice("successor", Self.successor, [("", visit(Self.nobody))] + others, isOptional: false))\
+            \(form.row("force", Self.force, width: "w-l", hint: Self.forceHint, isOptional: true))\
             \(ActRows.html(form))</section>\
             \(ActRows.trialBar(Self.title, visit))</div>
             """
@@ -61,8 +63,9 @@ struct CloseTerritory: Page {
             return "<tr><th scope=\"row\">\(node.name)</th><td>\(unsent)</td></tr>"
         }
         let table = AuditedReadText.table(visit(title), [closedNode, lost], rows, visit)
+        let heading = !answer.isDone ? ActRows.tried : answer.awaited.isEmpty ? done : closing
         return """
-            <section class="panel" role="status"><h2>\(visit(answer.isDone ? done : ActRows.tried))</h2>\
+            <section class="panel" role="status"><h2>\(visit(heading))</h2>\
             \(table, if: !rows.isEmpty)\
             <p>\(visit(records)): \(visit.number(Int(clamping: answer.records)))</p></section>
             """
@@ -72,10 +75,20 @@ struct CloseTerritory: Page {
 extension CloseTerritory {
     static let title = Labels(en: "Close the office", kk: "Органды жабу", ru: "Закрыть орган")
     private static let meaning = Labels(
-        en: "Its nodes become read-only, its officers lose their access, and its unsent entries are lost.",
-        kk:
-            "Содан кейін оның тораптары тек оқиды, қызметкерлері кіре алмайды, ал жіберілмеген жазбалары жоғалады.",
-        ru: "После этого его узлы только читают, сотрудники отключены, а неотправленные записи потеряны.")
+        en: "Its nodes stop registering and deliver their last entries. Its officers lose their access.",
+        kk: "Тораптары тіркеуді тоқтатып, соңғы жазбаларын жеткізеді. Қызметкерлері кіре алмайды.",
+        ru: "Его узлы прекращают регистрацию и доставляют последние записи. Сотрудники теряют доступ.")
+    private static let force = Labels(
+        en: "Abandon undelivered entries", kk: "Жеткізілмеген жазбалардан бас тарту",
+        ru: "Отказаться от недоставленных записей")
+    private static let forceHint = Labels(
+        en: "Only if a node is lost for good. Type: \(MemberChangeRequest.sentence)",
+        kk: "Тек торап біржола жоғалса. Мынаны теріңіз: \(MemberChangeRequest.sentence)",
+        ru: "Только если узел утрачен навсегда. Введите: \(MemberChangeRequest.sentence)")
+    private static let closing = Labels(
+        en: "The office is being closed, and the centre waits for its last entries",
+        kk: "Орган жабылып жатыр, орталық оның соңғы жазбаларын күтуде",
+        ru: "Орган закрывается, центр ждёт его последних записей")
     private static let successor = Labels(
         en: "Successor for its records", kk: "Жазбаларын кім алады", ru: "Кто получит его записи")
     private static let nobody = Labels(

@@ -5,6 +5,7 @@ import Law
 struct ClusterSettings: Page {
     let path = "cluster/settings"
     let operations = [Contract.Operation.showConfig]
+    let formOperations = [Contract.Operation.changeConfig]
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         .page(title: visit(Self.title), try await page(AuditedReadForm(visit: visit)))
@@ -18,8 +19,9 @@ struct ClusterSettings: Page {
                 requiresOfficers: Self.flag(Self.officers, visit), requiresLoadApproval: Self.flag(Self.loads, visit),
                 requiresArticlePrefix: Self.flag(Self.articles, visit),
                 act: try ActRows.act(visit))
-            let _: ConfigAnswer = try await visit.node.ask(.changeConfig, body: request)
-            return .redirect(visit.link(path))
+            let config: ConfigAnswer = try await visit.node.ask(.changeConfig, body: request)
+            guard config.endsSetup else { return .redirect(visit.link(path)) }
+            return .page(title: visit(Self.title), try await page(AuditedReadForm(visit: visit), endsSetup: true))
         } catch {
             if let waiting = ApprovalsPage.waiting(error, visit) { return waiting }
             let form = AuditedReadForm(visit: visit, problems: [AuditedReadProblem(error, visit)])
@@ -32,7 +34,7 @@ struct ClusterSettings: Page {
         visit.field(name).isEmpty ? nil : visit.field(name) == "true"
     }
 
-    private func page(_ form: AuditedReadForm) async throws(ProblemAnswer) -> HTML {
+    private func page(_ form: AuditedReadForm, endsSetup: Bool = false) async throws(ProblemAnswer) -> HTML {
         let visit = form.visit
         let config: ConfigAnswer = try await visit.node.ask(.showConfig)
         let choices = [
@@ -45,16 +47,18 @@ struct ClusterSettings: Page {
             <div class="sheet"><section><h2>\(visit(Self.change))</h2>\(rows)\(ActRows.html(form))</section>\
             <div class="bar"><button class="button first">\(visit(Self.change))</button></div></div>
             """
+        let ended: HTML = "<p class=\"remark warn\" role=\"status\">\(visit(SetupWords.ended))</p>"
         return """
             \(AuditedReadText.head(visit(Self.title), "\(visit(Self.meaning))"))<div class="wide stack">\(form.summary)\
-            <div class="panel">\(Self.list(config, visit))</div>\
+            \(ended, if: endsSetup)<div class="panel">\(Self.list(config, visit))</div>\
             \(visit.form(to: path, content), if: visit.may(.changeConfig))</div>
             """
     }
 
     static func list(_ config: ConfigAnswer, _ visit: Visit) -> HTML {
         let lines: [HTML] = values(of: config).map { name, isOn in
-            "<dt>\(visit.name(of: .member, name))</dt><dd>\(visit(Labels.word(for: isOn)))</dd>"
+            let value: Labels = name == senders && isOn && !config.isInSetup ? held : Labels.word(for: isOn)
+            return "<dt>\(visit.name(of: .member, name))</dt><dd>\(visit(value))</dd>"
         }
         return "<dl class=\"given\">\(lines)</dl>"
     }
@@ -77,6 +81,9 @@ struct ClusterSettings: Page {
     private static let meaning = Labels(
         en: "Access rules that apply on all nodes.", kk: "Барлық торапта қолданылатын рұқсат тәртібі.",
         ru: "Правила доступа, которые действуют на всех узлах.")
+    private static let held = Labels(
+        en: "yes, but held until the sender is registered", kk: "иә, бірақ жіберуші тіркелгенше тоқтатыла тұрады",
+        ru: "да, но приостанавливаются до регистрации отправителя")
     private static let change = Labels(
         en: "Change the settings", kk: "Баптауларды өзгерту", ru: "Изменить настройки")
 }

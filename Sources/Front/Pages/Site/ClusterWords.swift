@@ -63,6 +63,7 @@ enum ClusterWords {
 
     static func stateName(_ node: TerritoryAnswer, _ visit: Visit) -> String {
         if node.flow == .refused { return visit(refused) }
+        if node.shownState == "closing" { return visit(closing) }
         return node.flow == .stalled ? visit(stalled) : visit.name(of: .node, node.state)
     }
 
@@ -91,6 +92,7 @@ enum ClusterWords {
             ? visit.number(mega) + " " + visit(megabytes) : visit.number(mega / 1000) + " " + visit(gigabytes)
     }
 
+    private static let closing = Labels(en: "being closed", kk: "жабылып жатыр", ru: "закрывается")
     static let refused = Labels(en: "log refused", kk: "журнал қабылданбайды", ru: "журнал не принимается")
     private static let stalled = Labels(
         en: "replication stalled", kk: "карточкалар жетпей тұр", ru: "карточки не доходят")

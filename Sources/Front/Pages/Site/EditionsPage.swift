@@ -5,6 +5,7 @@ import Law
 struct EditionsPage: Page {
     let path = "help/editions"
     let operations: [Contract.Operation] = [.listEditions, .showEdition]
+    let formOperations = [Contract.Operation.enactEdition]
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         guard let day = visit.query["at"] else {

@@ -42,11 +42,6 @@ extension Page {
     package func missingRight(of role: OfficerRole) -> Contract.Operation? {
         operations.first { AccessTable.grant(of: $0, for: role) == nil }
     }
-
-    /// True if a node of this place can show the page. A territory has no answer to some questions about the centre.
-    fileprivate func isShown(at territory: String?) -> Bool {
-        territory == nil || !operations.contains { $0.row.traits.contains(.needsCentre) }
-    }
 }
 
 /// Entry of the menu in the frame.
@@ -65,7 +60,8 @@ package struct MenuItem: Hashable, Sendable {
         for visitor: Visitor, at path: String, of pages: [any Page] = Site.pages
     ) -> [MenuItem] {
         let entries = pages.compactMap { page -> (path: String, entry: MenuEntry)? in
-            guard let entry = page.menu, page.missingRight(of: visitor.role) == nil, page.isShown(at: visitor.place)
+            guard let entry = page.menu, page.missingRight(of: visitor.role) == nil,
+                FormObstacle(lastingFor: page.operations, visitor) == nil
             else { return nil }
             return (page.path, entry)
         }

@@ -105,7 +105,7 @@ package struct ProblemText: Sendable {
     /// Names of fields and cards for a problem that comes without a visit.
     private static let edition = try? Catalogue.embedded().newest
 
-    private static let toDesk = Labels(en: "Go to the home page", kk: "Бастапқы бетке", ru: "На главную страницу")
+    static let toDesk = Labels(en: "Go to the home page", kk: "Бастапқы бетке", ru: "На главную страницу")
 
     fileprivate static let noSuchPage = "no-such-path"
 }

@@ -13,6 +13,8 @@ struct PageNode: Asking {
     let language: Language
     /// Name of the OS user, if the caller uses the node's socket without a sign-in.
     var systemAccount: String?
+    /// True if the caller uses the node's socket, with or without a sign-in.
+    var isOnSocket = false
     let answers = Answers()
 
     /// Summary of the answers that one page has got.
@@ -51,7 +53,7 @@ struct PageNode: Asking {
         var caller = Caller(officer: systemAccount ?? "")
         caller.isTyping = query.removeValue(forKey: ImportedRow.mark) == nil
         let call = ServiceCall(operation, names: names, query: query, body: body?.bytes() ?? [], caller: caller)
-        let question = Question(call, isOperator: systemAccount != nil, officer: try await present())
+        let question = Question(call, isOperator: isOnSocket, officer: try await present())
         if !operation.isRead, !operation.isInterruptible { answers.hasWritten.store(true, ordering: .relaxed) }
         // A form can read a list between two writes, and must not stop there.
         let client = answers.hasWritten.load(ordering: .relaxed) ? nil : ClientPresence.current

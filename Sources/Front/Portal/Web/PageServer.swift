@@ -128,16 +128,8 @@ struct PageServer: Sendable {
     ///
     /// - Parameter form: fields of the submitted form; nil for a GET.
     func visit(_ address: PageAddress, _ session: Session, form: [FormField]?, _ request: Request) async -> Response {
-        let match = PageMatch.find(address.segments, in: pages)
-        let asked = PageNode(answering: answering, officer: session.officer, language: address.language)
-        let visit = self.visit(address, session, match?.names ?? [:], form ?? [], asking: asked)
-        if address.segments.isEmpty, match.map({ $0.page.missingRight(of: visit.visitor.role) != nil }) ?? true,
-            let first = MenuItem.menu(for: visit.visitor, at: "", of: pages).first
-        {
-            // The desk is for some roles. Others begin with their first page.
-            return Response(redirectTo: visit.link(first.path))
-        }
-        switch await reply(of: match?.page, to: visit, isForm: form != nil) {
+        let (reply, visit, asked) = await reply(at: address, session, form: form)
+        switch reply {
         case .redirect(let path): return Response(redirectTo: path)
         case .file(let name, let type, let bytes):
             let mark = asked.answers.unreadable.withLock { $0.isEmpty } ? "" : "INCOMPLETE-"
@@ -152,20 +144,37 @@ struct PageServer: Sendable {
     }
 
     /// Returns the reply of the page, or a page about the reason why there is none.
+    func reply(
+        at address: PageAddress, _ session: Session, form: [FormField]?
+    ) async -> (reply: PageReply, visit: Visit, asked: PageNode) {
+        let match = PageMatch.find(address.segments, in: pages)
+        let asked = PageNode(answering: answering, officer: session.officer, language: address.language)
+        var visit = self.visit(address, session, match?.names ?? [:], form ?? [], asking: asked)
+        if form == nil, let own = await answering.ownTerritory() {
+            visit.centre = CentreAccess(own, hasPass: session.officer.pass != nil)
+        }
+        return (await reply(of: match?.page, to: visit, isForm: form != nil), visit, asked)
+    }
+
     private func reply(of page: (any Page)?, to visit: Visit, isForm: Bool) async -> PageReply {
         let language = visit.language
-        do throws(ProblemAnswer) {
-            guard let page else { throw .noSuchPath(visit.path) }
-            if let operation = page.missingRight(of: visit.visitor.role) {
-                await node.noteRefusal(of: operation, Caller(officer: "officer:" + visit.visitor.login))
-                let text = ProblemText.page(withoutRightTo: operation, and: page.operations, in: language)
-                return .page(title: ProblemText.noRight[language], text, status: 403)
-            }
-            return try await isForm ? page.act(visit) : page.show(visit)
-        } catch {
-            return .page(
-                title: ProblemText(error).title[language], ProblemText.page(error, in: language), status: error.status)
+        if visit.path.isEmpty, page.map({ $0.missingRight(of: visit.visitor.role) != nil }) ?? true,
+            let first = MenuItem.menu(for: visit.visitor, at: "", of: pages).first
+        {
+            // The desk is for some roles. Others begin with their first page.
+            return .redirect(visit.link(first.path))
         }
+        guard let page else {
+            let problem = ProblemAnswer.noSuchPath(visit.path)
+            let text = ProblemText.page(problem, in: language)
+            return .page(title: ProblemText(problem).title[language], text, status: problem.status)
+        }
+        if let operation = page.missingRight(of: visit.visitor.role) {
+            await node.noteRefusal(of: operation, Caller(officer: "officer:" + visit.visitor.login))
+            let text = ProblemText.page(withoutRightTo: operation, and: page.operations, in: language)
+            return .page(title: ProblemText.noRight[language], text, status: 403)
+        }
+        return await page.reply(to: visit, isForm: isForm)
     }
 
     private func visit(
@@ -199,8 +208,14 @@ struct PageServer: Sendable {
         } ?? Labels(en: "Centre", kk: "Орталық", ru: "Центр")
     }
 
+    private func emptyFrame(in language: Language, address: String) -> Frame {
+        var frame = Frame(language: language, address: address, place: place)
+        frame.isInSetup = node.officers.isInSetup
+        return frame
+    }
+
     private func frame(_ address: PageAddress, _ visit: Visit) async -> Frame {
-        var frame = Frame(language: address.language, address: address.rest, place: place)
+        var frame = emptyFrame(in: address.language, address: address.rest)
         frame.visitor = visit.visitor
         frame.formToken = visit.formToken
         frame.menu = MenuItem.menu(for: visit.visitor, at: address.path, of: pages)
@@ -213,13 +228,13 @@ struct PageServer: Sendable {
     func plain(
         _ title: Labels, _ content: HTML, _ address: PageAddress, status: Int = 200, _ request: Request
     ) -> Response {
-        let frame = Frame(language: address.language, address: address.rest, place: place)
+        let frame = emptyFrame(in: address.language, address: address.rest)
         return Response(
             frame.document(title: title[address.language], content, status: status), status: status, to: request)
     }
 
     private func problem(_ problem: ProblemAnswer, _ language: Language, _ request: Request) -> Response {
-        let frame = Frame(language: language, address: "", place: place)
+        let frame = emptyFrame(in: language, address: "")
         let document = frame.document(
             title: ProblemText(problem).title[language], ProblemText.page(problem, in: language), status: problem.status
         )

@@ -51,6 +51,8 @@ package struct AccountRule: Hashable, Sendable {
         package var condition: Condition
         /// True if the rule also applies while the centre does not have the named card.
         package var isOptional: Bool
+        /// The terms that give the last day, if the named card imposes a penalty and the rule reports its execution.
+        package var penalty: PenaltyTerms?
 
         package init(reference: FieldNumber, kind: String, condition: Condition, isOptional: Bool) {
             self.reference = reference
@@ -227,6 +229,8 @@ package struct AccountRule: Hashable, Sendable {
     package var followUps: [FollowUp] = []
     /// The sentence before the term.
     package var served: Served?
+    /// The terms that give the last day, if the entry is an administrative penalty.
+    package var penalty: PenaltyTerms?
 
     package init(
         kind: String, effect: Effect, condition: Condition, scope: Scope, subject: Subject, day: FieldNumber,

@@ -32,7 +32,7 @@ package struct AccountType: Hashable, Sendable {
     /// States that the person may not learn of, because the inquiry, the investigation or the search goes on (Law 510,
     /// Art. 9(2)).
     package var withheld: Set<String> = []
-    /// States of persons whose conviction is in force.
+    /// States in which a conviction can be in force. Its standing says whether it is.
     package var convicted: Set<String> = []
     /// The state of an entry after its term. Such an entry ends by itself, without a document.
     package var termState: String?

@@ -194,6 +194,8 @@ package struct FactColumn: Hashable, Sendable {
     /// Name of the column with the region, if this column reads stored moments as that region's days. Empty if
     /// the kind has no such column.
     package var clockRegion: String?
+    /// Non-nil for a column that is derived when counting. No table has it, so its name must not reach SQL.
+    package var offence: OffenceColumn?
 
     package init(name: String, path: FieldPath, storage: Storage) {
         self.name = name

@@ -16,6 +16,15 @@ extension Catalogue {
         return nil
     }
 
+    /// Returns the key of the form that a person names by its key or by its code, such as `2-Ж`. A name that fits no
+    /// form, or several, stays as it is.
+    package func formKey(_ name: String) -> String {
+        let forms = editions.flatMap(\.forms)
+        guard !name.isEmpty, !forms.contains(where: { $0.key == name }) else { return name }
+        let keys = Set(forms.filter { $0.code == name || $0.orderCode == name }.map(\.key))
+        return keys.count == 1 ? keys.first ?? name : name
+    }
+
     /// Looks something up in the last edition that has it. For facts that no edition changes, and for words.
     package func findLast<Value>(_ lookup: (Edition) -> Value?) -> Value? {
         find(on: newest.from, lookup)

@@ -36,7 +36,7 @@ package struct CitationPath: Hashable, Sendable {
     func citations(in values: Values, of edition: Edition, ignoresDates: Bool = false) -> [Citation] {
         guard let list = edition.codeList(list) else { return [] }
         let sanctionDays = days.sanctionDays(in: values)
-        return values[set].compactMap { element in
+        return offences(in: values, of: edition).compactMap { element in
             guard case .group(let members) = element.value else { return nil }
             func text(_ field: FieldNumber?) -> String? {
                 for member in members where member.field == field {
@@ -63,6 +63,18 @@ package struct CitationPath: Hashable, Sendable {
 }
 
 extension CitationPath {
+    /// Returns the elements that name an offence. Beside them, the article on attempts has no severity of its own.
+    fileprivate func offences(in values: Values, of edition: Edition) -> ArraySlice<FieldValue> {
+        let all = values[set]
+        guard all.count > 1, let attempts = edition.offences?.articles.attempts else { return all }
+        let others = all.filter { element in
+            guard case .group(let members) = element.value else { return true }
+            return !members.contains { member in member.field == code && attempts.contains { member.value == .text($0) }
+            }
+        }
+        return others.isEmpty ? all : others[...]
+    }
+
     /// Returns the smallest of the articles' lower limits, or the sum of their upper limits. Returns nil if an article
     /// has no such limit.
     func limit(_ name: String, _ aggregation: Aggregation, in values: Values, of edition: Edition) -> Int64? {
@@ -85,6 +97,18 @@ extension CitationPath {
             set: set.number, code: code.number, part: member("part"), point: member("point"),
             edition: member("edition"), list: list,
             days: CitationDays { path in fields.first { $0.path == path }?.number })
+    }
+}
+
+extension CardKind {
+    /// Returns each element of a card's articles with its citation.
+    package func citations(in values: Values, of edition: Edition) -> [(element: Value, citation: Citation)] {
+        guard let path = citationPath else { return [] }
+        return path.offences(in: values, of: edition).map { element in
+            let alone = Values(values.all.filter { $0.field != path.set } + [element])
+            let unknown = Citation(article: nil, part: nil, point: nil)
+            return (element.value, path.citations(in: alone, of: edition).first ?? unknown)
+        }
     }
 }
 
@@ -222,6 +246,16 @@ package struct Citation: Sendable {
             of: name, since: isLatestAct ? days.latest : days.earliest,
             reading: { order.firstIndex(of: $0).map(Int64.init) },
             milder: { known, later in known.map { min($0, later ?? $0) } })
+    }
+
+    /// Returns every position in `order` that the offence can have; nil if the list does not tell.
+    ///
+    /// - Parameter judged: a day after the decision, to apply the milder laws up to that day.
+    package func possibleRanks(of name: String, in order: [String], judged: Day? = nil) -> Set<Int>? {
+        var citation = self
+        citation.days.judged = max(days.judged, judged ?? days.judged)
+        let ranks = [false, true].flatMap { citation.ranks(of: name, in: order, isLatestAct: $0) }
+        return ranks.isEmpty || ranks.contains(nil) ? nil : Set(ranks.compactMap { $0.map(Int.init) })
     }
 
     /// An unknown limit can be the milder one, so it removes the lower limit.

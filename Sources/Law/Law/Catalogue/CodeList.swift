@@ -10,6 +10,8 @@ package struct Code: Hashable, Sendable {
     package var parts: [Provision]?
     /// Values that replace some of the attributes for acts of certain days.
     package var dated: [DatedAttributes] = []
+    /// True if the code describes a person, such as the mark of an offence by a minor.
+    package var isTrait = false
 
     package struct Attribute: Hashable, Sendable {
         package var name: String

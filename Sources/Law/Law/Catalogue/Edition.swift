@@ -34,7 +34,12 @@ package final class Edition: Sendable {
     package let storage: StorageTerms
     package let collections: ElectronicCollections
     package let presentation: Presentation
+    /// The table as the file states it. Readers use `Catalogue.audiences(on:)`.
+    let audiences: Audiences
     package let bases: EditionBases
+    /// Nil if the edition has no valid terms. Readers use `Catalogue.convictionTerms(on:)`.
+    let convictionTerms: ConvictionTerms?
+    let derived: DerivedFields
     let kindTable: ByteTable
     let listTable: ByteTable
     let ruleTable: ByteTable
@@ -52,10 +57,15 @@ package final class Edition: Sendable {
         laterDefect: CatalogueDefect? = nil, proceedings: [Proceeding] = [], storage: StorageTerms = .none,
         collections: ElectronicCollections = .none, terms: Calendar? = nil, level: Int = ReleasedLaw.presentLevel,
         endedKinds: [String: Day] = [:], presentation: Presentation = Presentation(),
-        bases: EditionBases = EditionBases()
+        audiences: Audiences = Audiences(),
+        bases: EditionBases = EditionBases(), convictionTerms: ConvictionTerms? = nil,
+        derived: DerivedFields = DerivedFields()
     ) {
+        self.derived = derived
         self.presentation = presentation
+        self.audiences = audiences
         self.bases = bases
+        self.convictionTerms = convictionTerms
         self.endedKinds = endedKinds
         self.terms = terms ?? calendar
         self.storage = storage
@@ -96,14 +106,15 @@ package final class Edition: Sendable {
     /// Returns the same edition with other rules, or with another calendar for terms.
     func with(
         accountTypes: [AccountType]? = nil, rules: [Rule]? = nil, nationalTests: [NationalTest]? = nil,
-        terms: Calendar? = nil
+        terms: Calendar? = nil, derived: DerivedFields? = nil
     ) -> Edition {
         Edition(
             from: from, kinds: kinds, codeLists: codeLists, accountTypes: accountTypes ?? self.accountTypes,
             forms: forms, rules: rules ?? self.rules, regions: regions, settlements: settlements, calendar: calendar,
             nationalTests: nationalTests ?? self.nationalTests, likeness: likeness, laterDefect: laterDefect,
             proceedings: proceedings, storage: storage, collections: collections, terms: terms ?? self.terms,
-            level: level, endedKinds: endedKinds, presentation: presentation, bases: bases)
+            level: level, endedKinds: endedKinds, presentation: presentation, audiences: audiences, bases: bases,
+            convictionTerms: convictionTerms, derived: derived ?? self.derived)
     }
 
     package func kind(_ code: String) -> CardKind? {
@@ -123,7 +134,7 @@ package final class Edition: Sendable {
     }
 
     package func codeList(_ name: String) -> CodeList? {
-        listTable.position(of: name).map { codeLists[$0] }
+        listTable.position(of: name).map { codeLists[$0] } ?? derived.lists.first { $0.name == name }
     }
 
     package func rule(_ code: String) -> Rule? {

@@ -68,6 +68,15 @@ package enum FieldRole: String, Hashable, Sendable, CaseIterable {
     case stepBasis
 }
 
+/// The protection of a field that describes a person: the member `trait` in the catalogue.
+package enum FieldTrait: Hashable, Sendable {
+    /// The field describes no person, although a trait of the built-in law has its name.
+    case impersonal
+    /// A trait in queries only. Forms use the field to define an event, such as an accident with injuries.
+    case inQueries
+    case personal
+}
+
 /// The formula of a computed field.
 package enum Computation: Hashable, Sendable {
     /// Whole years from the birth day to another day.
@@ -134,6 +143,8 @@ package struct Field: Hashable, Sendable {
     /// True for free text that is sealed although it has no `place` (`ClearTexts`). A stored card can have its value
     /// in clear, for example under another edition.
     package var isSealedByDefault = false
+    /// Nil if the edition does not mark the field. `Edition.trait(of:)` then decides.
+    package var trait: FieldTrait?
     package var role: FieldRole?
     package var computed: Computation?
     /// The formula for a field that a new card leaves out.

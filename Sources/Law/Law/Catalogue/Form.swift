@@ -20,6 +20,14 @@ package struct Form: Hashable, Sendable {
         case quarterly
     }
 
+    /// The schedule that the present one replaced. A shorter term must not make earlier periods late.
+    package struct FormerSchedule: Hashable, Sendable {
+        /// The schedule governs the periods that had begun by this day.
+        package var lastDay: Day
+        package var periodicity: Periodicity
+        package var dueDay: Int
+    }
+
     /// Rows and columns of the form on paper.
     package struct Layout: Hashable, Sendable {
         package enum Row: Hashable, Sendable {
@@ -44,7 +52,8 @@ package struct Form: Hashable, Sendable {
     /// The identifier (`1-P-INSP`). `code` is not unique, because two forms of the schedule share a code.
     package var key: String
     package var code: String
-    /// The code in the order, in Cyrillic letters (`1-П`); nil if it has no letters.
+    /// The code in the order, in Cyrillic letters (`1-П`); nil if it has no letters. It is empty if the order gives
+    /// the form no number: `code` then serves only programs.
     package var orderCode: String?
     package var labels: Labels
     package var periodicity: Periodicity
@@ -53,6 +62,11 @@ package struct Form: Hashable, Sendable {
     package var dueDay: Int?
     /// True if a due day that is a day off moves to the next working day.
     package var rollOver: Bool
+    /// True if the official periods begin in January.
+    package var isCumulative = false
+    package var formerSchedule: FormerSchedule?
+    /// The version of the counting rules, from 1. A filing stores it.
+    package var method: Int64 = 1
     package var group: String
     package var accountTypes: [String]
     /// The figures of the form; empty if the form cannot be counted yet.
@@ -62,6 +76,8 @@ package struct Form: Hashable, Sendable {
     package var layout = Layout()
     /// Large tables that are counted only on request.
     package var sections: [FormSection] = []
+    /// The sections that are official tables; nil if the form has only Esep's own indicators.
+    package var official: Official?
     /// Cards whose absence makes figures of this form incomplete.
     package var followUps: [ExpectedCards] = []
     /// The law that keeps the figures from the public; nil if everybody may have them.
@@ -91,7 +107,9 @@ package struct Form: Hashable, Sendable {
     }
 
     /// Returns the code for people. In Latin letters, two forms share the code `1-P`.
-    package func code(in language: Language) -> String { language == .en ? code : orderCode ?? code }
+    package func code(in language: Language) -> String {
+        language == .en && orderCode != "" ? code : orderCode ?? code
+    }
 }
 
 /// A figure of a form.
@@ -116,6 +134,8 @@ package struct Indicator: Hashable, Sendable {
         package var handedInBy: FieldPath?
         /// The persons to count in place of the records, if the records describe nobody themselves.
         package var persons: NamedPersons?
+        /// The derived field with the office for which an offence counts; nil for the territory of the card.
+        package var territory: FieldPath?
 
         package init(
             kind: String?, condition: Condition, measure: Measure, span: Span, joins: [Join], cuts: [Cut],
@@ -180,6 +200,8 @@ package struct Indicator: Hashable, Sendable {
             case fields(own: FieldNumber, other: FieldNumber)
             /// A reference field of the other record names the counted record.
             case reference(other: FieldNumber)
+            /// A reference field of the counted record names the other record.
+            case named(own: FieldNumber)
             /// The party in a slot of the counted record is the same subject as the party in a slot of the other
             /// record.
             case subject(own: UInt16, other: UInt16)
@@ -191,6 +213,8 @@ package struct Indicator: Hashable, Sendable {
             package var other: FieldNumber
             /// True if `other` is a field of the record that the first of `joins` finds beside the other record.
             package var isBeside: Bool
+            /// Days added to the own day before the comparison.
+            package var shift: Int64 = 0
 
             package init(own: FieldNumber, other: FieldNumber, isBeside: Bool = false) {
                 self.own = own
@@ -237,7 +261,7 @@ package struct Indicator: Hashable, Sendable {
 
     /// A breakdown of the figures.
     package enum Cut: Hashable, Sendable {
-        /// By the territory that registered the record. Every figure has this breakdown.
+        /// By the territory that registered the record, or by `Source.territory`. Every figure has this breakdown.
         case territory
         /// By the sender of the document that opened the record.
         case sender

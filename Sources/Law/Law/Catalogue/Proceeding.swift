@@ -141,18 +141,18 @@ package struct Proceeding: Hashable, Sendable {
     package struct Publication: Hashable, Sendable {
         /// State in which the person is published.
         package var state: String
-        /// Kind of the card that describes the person.
+        /// Kind of the court act that describes the person.
         package var kind: String
         /// Field of the opening card that names the card of the person.
         package var reference: FieldNumber
         /// Special account that must hold an entry about the person because of that card.
         package var account: String
-        /// States of the account entry in which the person may be published.
+        /// States of the account entry in which a convicted person may be published.
         package var accountStates: [String]
         /// Condition over the card of the person.
         package var condition: Condition
-        /// Clear fields of that card that the list shows beside name and year of birth.
-        package var shown: [FieldPath]
+        /// Nil in an edition of an earlier release. Read them by `Catalogue.publicationLimits`.
+        package var limits: PublicationLimits?
     }
 
     /// Card with fields that are public under the number of the proceeding.

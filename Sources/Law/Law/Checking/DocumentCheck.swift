@@ -86,9 +86,9 @@ struct DocumentCheck {
         let paths = Set(empty.map(\.path)).subtracting([field.path]).sorted().joined(separator: ", ")
         guard field.role == nil, field.type != .day, field.type != .time, !paths.isEmpty else { return problem }
         problem.remedy = Labels(
-            en: "fill it in; some values also require \(paths)",
-            kk: "толтырыңыз; кейбір мәндер үшін мыналар да қажет: \(paths)",
-            ru: "заполните его; при некоторых значениях нужны также \(paths)")
+            en: "fill it in; depending on the value that you choose, the card may then also need \(paths)",
+            kk: "толтырыңыз; таңдалған мәнге қарай мыналар да қажет болуы мүмкін: \(paths)",
+            ru: "заполните его; в зависимости от выбранного значения могут понадобиться также \(paths)")
         return problem
     }
 
@@ -100,6 +100,24 @@ struct DocumentCheck {
         let rules = act == .new ? plan.kind.rules : plan.envelopeRules
         let broken = edition.problems(by: rules, context.rules, over: values, on: documentDay, conditions)
         problems += broken.filter { problem in !reading.found.contains { $0.path.hasPrefix(problem.path + ".") } }
+            .map { namingFittingValue($0, values) }
+    }
+
+    /// V218: names the value that a code needs in another field. An attribute of the code has that field's path.
+    private func namingFittingValue(_ problem: Problem, _ values: Values) -> Problem {
+        guard problem.code == "V218", let field = plan.kind.field(path: problem.path),
+            case .code(let list) = field.type, let text = values.text(field.number),
+            let code = edition.codeList(list)?.code(text),
+            let other = plan.kind.fields.first(where: { !code.attribute($0.path).isEmpty })
+        else { return problem }
+        let needed = other.path + " " + code.attribute(other.path).joined(separator: ", ")
+        let lookup = "; `esep catalogue codes \(list)`"
+        var named = problem
+        named.remedy = Labels(
+            en: "code \(text) needs \(needed): correct one of the two fields" + lookup,
+            kk: "\(text) коды үшін \(needed) қажет: екі өрістің бірін түзетіңіз" + lookup,
+            ru: "для кода \(text) нужно \(needed): исправьте одно из двух полей" + lookup)
+        return named
     }
 }
 

@@ -9,6 +9,7 @@ extension DocumentCheck {
         if act == .zero { zeroPeriod(values, &problems) }
         if canonical != nil { documentID(values, &problems) }
         clearTexts(values, &problems)
+        if canonical != nil { namesInIdentifiers(values, &problems) }
         if canonical != nil { receivedInTerm(values, &problems) }
         // V005: a future date of the act would make any card punctual.
         if plan.kind.termStarts.last == plan.kind.documentDayNumber, let field = plan.kind.termStarts.dropLast().first,
@@ -183,11 +184,14 @@ extension DocumentCheck {
 
     /// V007: region outside the jurisdiction of the node. A node of a body without a region accepts documents of the
     /// whole country. A successor accepts those of a closed body. (The reader has already refused unknown regions.)
+    ///
+    /// V020 only informs instead, for the kinds that it lists: any office can investigate an act of another region.
     private func jurisdiction(_ values: Values, _ problems: inout [Problem]) {
         guard let territory = context.territory, let region = values.text(plan.envelope.region), region != territory,
             edition.region(territory) != nil, !context.succeeded.contains(region)
         else { return }
-        problems.append(edition.problem("V007", path: "region"))
+        let isOfAnyRegion = edition.rule("V020")?.kinds.contains(plan.kind.code) == true
+        problems.append(edition.problem(isOfAnyRegion ? "V020" : "V007", path: "region"))
     }
 
     /// V016: account type excluded or future on the event date.

@@ -57,6 +57,9 @@ final class KindPlan: Sendable {
     /// Texts that senders write and that are stored unsealed, including members of sets, with their paths. Not among
     /// them are the document's id, which has a stricter rule, and the codes of senders and certificates.
     let clearTexts: [(field: FieldPath, path: String)]
+    /// Those of `clearTexts` that are numbers of cases and papers, and those that refer to other records.
+    let identifiers: [(field: FieldPath, path: String)]
+    let references: [(field: FieldPath, path: String)]
     /// Texts that senders write, including members of sets, with their paths.
     let writtenTexts: [(field: FieldPath, path: String, manner: Damage.Manner)]
     /// Rules that read only envelope fields, and the others.
@@ -119,6 +122,16 @@ final class KindPlan: Sendable {
                 texts.append((FieldPath(field: field.number, member: member.number), "\(field.path).\(member.path)"))
             }
             return texts
+        }
+        func isReference(_ path: FieldPath) -> Bool {
+            let field = kind.field(path.field)
+            let own = path.member.map { number in field?.members.first { $0.number == number } } ?? field
+            if case .reference? = own?.type { return true }
+            return false
+        }
+        references = clearTexts.filter { isReference($0.field) }
+        identifiers = clearTexts.filter {
+            !isReference($0.field) && ($0.path.hasSuffix("_no") || $0.path.hasSuffix("_ref"))
         }
         writtenTexts = zip(kind.fields, entries).flatMap { field, entry in
             entry.isWritable ? Self.texts(of: field, entry, tables) : []

@@ -62,7 +62,7 @@ struct AccountLoader {
         return codes
     }
 
-    private func resolver(_ kind: String, _ cell: Cell) throws(CatalogueDefect) -> PathResolver {
+    func resolver(_ kind: String, _ cell: Cell) throws(CatalogueDefect) -> PathResolver {
         guard let resolver = resolvers[kind] else { throw cell.unresolved("no card kind \(kind)") }
         return resolver
     }
@@ -146,7 +146,7 @@ struct AccountLoader {
     /// Reads conditions over the fields of the later card. In `ref` it names this card, or the record that this card
     /// names in `same`; or it is about the same `person`, and perhaps has `equal` values, or names in `ref` another
     /// card about the person, or has a number from which the case `moved`.
-    private func followUp(_ cell: Cell, of own: PathResolver) throws(CatalogueDefect) -> AccountRule.FollowUp {
+    func followUp(_ cell: Cell, of own: PathResolver) throws(CatalogueDefect) -> AccountRule.FollowUp {
         let kind = try cell.text("by")
         guard let later = resolvers[kind] else { throw cell.unresolved("no card kind \(kind)") }
         let link: AccountRule.FollowUp.Link
@@ -217,7 +217,7 @@ struct AccountLoader {
             other: try later.field(parts[0]))
     }
 
-    private func months(_ cell: Cell) throws(CatalogueDefect) -> Int {
+    func months(_ cell: Cell) throws(CatalogueDefect) -> Int {
         let months = try cell.integer()
         guard (1...1200).contains(months) else { throw cell.defect("a term is from 1 to 1200 months") }
         return Int(months)

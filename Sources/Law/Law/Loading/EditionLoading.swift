@@ -63,8 +63,13 @@ struct EditionLoader {
         var types: [AccountType] = []
         let accountLoader = AccountLoader(resolvers: resolvers, readsLater: readsLater)
         for cell in accounts { types.append(try accountLoader.type(cell)) }
+        if let penalties = try root("account_types.json").member("penalty_terms") {
+            types = types.map(try accountLoader.penaltyTerms(penalties, kinds: kinds).applied)
+        }
         var forms: [Form] = []
-        var formLoader = FormLoader(resolvers: resolvers, root: try root("forms.json"))
+        var ofForms = resolvers
+        let derived = try OffenceLoader.load(root("forms.json"), kinds: kinds, lists: lists, into: &ofForms)
+        var formLoader = FormLoader(resolvers: ofForms, root: try root("forms.json"))
         for cell in try root("forms.json").elements("forms") { forms.append(try formLoader.form(cell)) }
         let rules = try ruleLoader.rules()
         let severities = Dictionary(rules.map { ($0.code, $0.severity) }) { first, _ in first }
@@ -82,7 +87,11 @@ struct EditionLoader {
             level: try EditionSyntax(files).level,
             endedKinds: Dictionary(uniqueKeysWithValues: loaded.compactMap { kind in kind.to.map { (kind.code, $0) } }),
             presentation: PresentationLoader.presentation(files[PresentationLoader.file]),
-            bases: try bases(of: proceedings))
+            audiences: AudienceLoader.audiences(files[AudienceLoader.file]),
+            bases: try bases(of: proceedings),
+            convictionTerms: try? ConvictionTermLoader(
+                root: root(ConvictionTermLoader.file), types: types, kinds: kinds, lists: lists
+            ).terms(), derived: derived)
         try prove(edition)
         try ProceedingValidator(edition: edition, files: proceedingFiles).require()
         try proveNation(edition)
@@ -194,6 +203,7 @@ struct EditionLoader {
             code.to = try item.day("to")
             code.attributes = try item.attributes()
             code.dated = item.dated
+            code.isTrait = item.flag("trait")
             if item.member("parts") != nil { code.parts = try item.provisions() }
             codes.append(code)
         }

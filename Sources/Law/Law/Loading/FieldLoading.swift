@@ -1,3 +1,5 @@
+import JSON
+
 /// The place of a block in a card. Relative paths and numbers of its fields begin there.
 struct FieldScope {
     /// The beginning of the paths, such as `person.`; empty outside of blocks.
@@ -44,6 +46,7 @@ struct FieldLoader {
         field.isFact = cell.flag("fact")
         field.isKey = cell.flag("key")
         field.isOfAct = cell.flag("act")
+        field.trait = cell.member("trait").map(Self.trait)
         let place = try cell.member("place").map(placement) ?? scope.placement
         field.placement = place ?? .clear
         // Reports count facts, so facts are stored unsealed even inside a person's block.
@@ -99,6 +102,11 @@ struct FieldLoader {
             }
         }
         return drafts
+    }
+
+    /// Reads an unknown value as `true`, so that a typing error protects the field.
+    private static func trait(_ cell: Cell) -> FieldTrait {
+        cell.node.kind == .false ? .impersonal : (try? cell.text()) == "queries" ? .inQueries : .personal
     }
 
     private func number(_ cell: Cell, _ name: StaticString) throws(CatalogueDefect) -> FieldNumber {

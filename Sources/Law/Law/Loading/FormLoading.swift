@@ -81,6 +81,16 @@ struct FormLoader {
         return conditions.count > 1 ? .any(conditions) : conditions.first
     }
 
+    private func formerSchedule(_ cell: Cell?) throws(CatalogueDefect) -> Form.FormerSchedule? {
+        guard let cell else { return nil }
+        guard let periodicity = Form.Periodicity(rawValue: try cell.text("period")) else {
+            throw cell.defect("no such periodicity")
+        }
+        return Form.FormerSchedule(
+            lastDay: try cell.required("to").day(), periodicity: periodicity,
+            dueDay: Int(UInt8(clamping: try cell.required("due").integer())))
+    }
+
     mutating func form(_ cell: Cell) throws(CatalogueDefect) -> Form {
         defect = besideDefect
         guard let periodicity = Form.Periodicity(rawValue: try cell.text("period")) else {
@@ -101,6 +111,13 @@ struct FormLoader {
             indicators: indicators, balances: balances,
             lacks: try cell.member("lacks").map { cell throws(CatalogueDefect) in try cell.labels() })
         form.defect = defect
+        form.isCumulative = cell.member("cumulative") == nil ? due != nil : cell.flag("cumulative")
+        do throws(CatalogueDefect) {
+            form.formerSchedule = try formerSchedule(cell.member("former"))
+            form.method = try cell.member("method")?.integer() ?? 1
+        } catch {
+            form.paperDefect = error
+        }
         // Stored editions can have this member, so it must not count as unknown. It has no effect.
         _ = cell.member("sums")
         do throws(CatalogueDefect) {
@@ -114,10 +131,15 @@ struct FormLoader {
         do throws(CatalogueDefect) {
             defect = nil
             for part in try cell.elements("sections") {
-                let section = try section(part)
+                let section = try section(part, after: form.sections)
                 if let defect { throw defect }
                 form.sections.append(section)
             }
+        } catch {
+            form.paperDefect = form.paperDefect ?? error
+        }
+        do throws(CatalogueDefect) {
+            if let official = cell.member("official") { form.official = try .init(official, among: form.sections) }
         } catch {
             form.paperDefect = form.paperDefect ?? error
         }
@@ -217,6 +239,13 @@ struct FormLoader {
             joins: joins, cuts: try cuts(cell, resolver), isSubtracted: cell.flag("minus"))
         do throws(CatalogueDefect) {
             source.handedInBy = try cell.member("by").map { cell throws(CatalogueDefect) in try resolver.path(cell) }
+            source.territory = try cell.member("territory").map { cell throws(CatalogueDefect) in
+                let path = try resolver.path(cell)
+                guard let fact = OffenceFact(path), fact == .office || fact == .firstOffice else {
+                    throw cell.defect("a derived field with an office is expected")
+                }
+                return path
+            }
             source.persons = try cell.member("persons").map { cell throws(CatalogueDefect) in
                 try persons(cell, resolver)
             }
@@ -314,6 +343,11 @@ struct FormLoader {
             join.later = try cell.member("later").map { cell throws(CatalogueDefect) in
                 try later(cell, own, other, joins)
             }
+            if join.later != nil, let shift = cell.member("shift") {
+                let days = try shift.integer()
+                guard (-9999...9999).contains(days) else { throw shift.defect("at most 9999 days are expected") }
+                join.later?.shift = days
+            }
         } catch {
             defect = defect ?? error
         }
@@ -322,7 +356,7 @@ struct FormLoader {
     }
 
     /// Reads joins that exclude a record if they match.
-    private mutating func unless(_ cell: Cell, _ own: PathResolver) -> [Indicator.Join] {
+    mutating func unless(_ cell: Cell, _ own: PathResolver) -> [Indicator.Join] {
         var joins = laterJoins("unless", cell, own)
         for place in joins.indices { joins[place].exists = false }
         return joins
@@ -356,7 +390,8 @@ struct FormLoader {
         return Indicator.Join.Later(own: try own.field(parts[0]), other: try beside.field(parts[2]), isBeside: true)
     }
 
-    /// Reads `[own path, other's path]`, `["ref", other's path]` or `["subject", own slot, other's slot]`.
+    /// Reads `[own path, other's path]`, `["ref", other's path]`, `["named", own path]` or `["subject", own slot,
+    /// other's slot]`.
     private func key(
         _ cell: Cell, _ own: PathResolver, _ other: PathResolver
     ) throws(CatalogueDefect) -> Indicator.Join.Key {
@@ -366,6 +401,7 @@ struct FormLoader {
         case ("subject", 3):
             return .subject(
                 own: UInt16(clamping: try parts[1].integer()), other: UInt16(clamping: try parts[2].integer()))
+        case ("named", 2): return .named(own: try own.field(parts[1]))
         case ("ref", 2): return .reference(other: try other.field(parts[1]))
         case (_, 2): return .fields(own: try own.field(parts[0]), other: try other.field(parts[1]))
         default: throw cell.defect("a join is on two fields, on a reference, or on a subject")

@@ -4,7 +4,7 @@ extension HoldDeclaration {
     /// Returns nil if it is missing or malformed. A stored edition must load, so only `HoldValidator` refuses that.
     init?(of owner: Cell) {
         guard let cell = owner.member("holds") else { return nil }
-        if let elements = try? cell.elements() {
+        if cell.isArray, let elements = try? cell.elements() {
             let fields = elements.compactMap(HeldField.init)
             guard !fields.isEmpty, fields.count == elements.count else { return nil }
             self = .fields(fields)

@@ -8,17 +8,44 @@ extension ProceedingLoader {
         let person = try resolver(try kind.text(), kind)
         var states: [String] = []
         for state in try cell.elements("in") { states.append(try state.text()) }
-        var shown: [FieldPath] = []
-        for path in try cell.elements("show") { shown.append(try person.path(path)) }
         let (state, reference) = (try cell.text("state"), try opening.field(try cell.required("card")))
         let needed = steps.filter { $0.result == .state(state) }.flatMap(\.needs).compactMap { need -> Condition? in
             if case .card(let condition, let field) = need.test, field == reference { condition } else { nil }
         }
+        // An edition of an earlier release that cannot be renewed still has this member. It adds no fact to the list.
+        if cell.member("limits") == nil { _ = cell.member("show") }
         return Proceeding.Publication(
             state: state, kind: try kind.text(), reference: reference, account: try cell.text("account"),
             accountStates: states,
             condition: try cell.member("if").map { cell throws(CatalogueDefect) in try person.condition(cell) }
-                ?? .all(needed), shown: shown)
+                ?? .all(needed), limits: try cell.member("limits").map(Self.limits))
+    }
+
+    private static func limits(_ cell: Cell) throws(CatalogueDefect) -> PublicationLimits {
+        func words(_ cell: Cell, _ name: StaticString) throws(CatalogueDefect) -> [String] {
+            try cell.elements(name).map { word throws(CatalogueDefect) in try word.text() }
+        }
+        func years(_ cell: Cell, _ name: StaticString) throws(CatalogueDefect) -> Int {
+            let years = try cell.required(name).integer()
+            guard (1...130).contains(years) else { throw cell.defect("an age is a number of years from 1 to 130") }
+            return Int(years)
+        }
+        func test(_ cell: Cell) throws(CatalogueDefect) -> PublicationLimits.CodeTest {
+            .init(kind: try cell.member("kind")?.text(), path: try cell.text("path"), codes: Set(try words(cell, "in")))
+        }
+        // The validator refuses a member that no loader reads.
+        _ = cell.basis
+        let (victim, offender) = (try cell.required("victim"), try cell.required("offender"))
+        let (insanity, residence) = (try cell.required("insanity"), try cell.required("residence"))
+        return PublicationLimits(
+            victim: .init(years: try years(victim, "under"), path: try victim.text("path")),
+            offender: .init(years: try years(offender, "least"), path: try offender.text("path")),
+            lastAge: try years(cell, "until_age"), inForce: try cell.text("in_force"),
+            mark: try test(cell.required("mark")), deaths: try cell.elements("deaths").map(test),
+            custody: try cell.elements("custody").map(test),
+            deadStates: Set(try words(cell, "dead_states")), insanity: try insanity.text("path"),
+            terminatedStates: Set(try words(insanity, "in")), residence: try words(residence, "paths"),
+            building: try residence.text("building"), dwellingWords: Set(try words(residence, "never")))
     }
 
     func openCards(of file: Cell) throws(CatalogueDefect) -> [Proceeding.OpenCard] {
@@ -65,7 +92,7 @@ extension ProceedingLoader {
 }
 
 extension ProceedingValidator {
-    /// Checks that the public list can show nothing sealed, and that its account and states exist.
+    /// Checks that the account and states of the public list exist, and that the residence is sealed.
     func requirePublication(of proceeding: Proceeding, _ file: Cell) throws(CatalogueDefect) {
         guard let publication = proceeding.publication else { return }
         let cell = try file.required("publishes")
@@ -76,14 +103,13 @@ extension ProceedingValidator {
         if let state = publication.accountStates.first(where: { code in !type.states.contains { $0.code == code } }) {
             throw cell.defect("account \(type.code) has no state \(state)")
         }
-        let reference = edition.kind(proceeding.opening)?.field(publication.reference)
-        guard let kind = edition.kind(publication.kind), reference?.type == .reference(kinds: [kind.code]) else {
+        let opening = edition.kind(proceeding.opening)
+        guard case .reference(let kinds)? = opening?.field(publication.reference)?.type, kinds.first == publication.kind
+        else {
             throw cell.defect("`card` must be a field of \(proceeding.opening) with the type ref:\(publication.kind)")
         }
-        if let sealed = publication.shown.lazy.compactMap({ kind.field($0.field) }).first(where: {
-            $0.placement != .clear
-        }) {
-            throw cell.defect("the list may not show \(kind.code) \(sealed.path), because it is encrypted")
+        for path in publication.limits?.residence ?? [] where opening?.field(path: path)?.placement == .clear {
+            throw cell.defect("\(proceeding.opening) \(path) must be encrypted, so that a residence can be destroyed")
         }
     }
 

@@ -2,7 +2,7 @@
 
 extension Catalogue {
     /// Completes editions that were made with an earlier release. They lack texts of later rules, and can lack later
-    /// rules for accounts.
+    /// rules for accounts and for the states of offences.
     static func completed(_ editions: [Edition]) -> [Edition] {
         var completed: [Edition] = []
         var source: Edition?
@@ -11,6 +11,9 @@ extension Catalogue {
                 edition = edition.completed(by: source)
             } else {
                 source = edition
+            }
+            if edition.offences == nil, let earlier = completed.last, earlier.offences != nil {
+                edition = edition.with(derived: earlier.derived)
             }
             let rules = completed.last.map(edition.completedRules)
             completed.append(
@@ -55,7 +58,7 @@ extension Edition {
     }
 
     /// Codes of the rules that later releases added to the program's own edition.
-    static let laterRules = Set(["D006", "D007", "D008", "D009", "P010", "P011", "R802"])
+    static let laterRules = Set(["D006", "D007", "D008", "D009", "P010", "P011", "R373", "R802", "V020"])
         .union((301...323).map { "R\($0)" })
         .union((1...9).map { "P00\($0)" })
 

@@ -111,11 +111,27 @@ struct EditionMerge {
                 keep(place.name)
             } else if name == "dated" {
                 members.append((name, Cell.array(value.items.map { period($0, own, old, new) })))
+            } else if name == "offences" {
+                members.append((name, readable(value)))
             } else if fits(value, nil, place.entering(name, of: new)), describes(name, own, old, place) {
                 members.append((name, value.written))
             }
         }
         return Cell.object(members)
+    }
+
+    /// Returns the rules for offences without the members that name a field which the release cannot read. Forms need
+    /// the rules, and a field that they leave out counts as empty.
+    private func readable(_ offences: Cell) -> String {
+        func members(_ card: Cell, of kind: String) -> String {
+            let paths = collisions.unreadable.filter { $0.kind == kind }.map(\.path)
+            let own = card.pairs.filter { member in !paths.contains { member.value.mentions($0) > 0 } }
+            return own.count == card.pairs.count ? card.written : Cell.object(own.map { ($0.name, $0.value.written) })
+        }
+        return Cell.object(
+            offences.pairs.map { name, part in
+                (name, part["kind"]?.string.map { members(part, of: $0) } ?? part.written)
+            })
     }
 
     /// False if a new member of the release says something that is untrue of the nation's object.

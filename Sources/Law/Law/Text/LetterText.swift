@@ -10,14 +10,14 @@ package struct LetterText: Sendable {
     package var number: String
     /// Last day for the next step.
     package var until: Day?
-    /// Figures or data that the release gate has released; nil outside of an answer.
-    package var answer: String?
+    /// Lines of figures or data that the release gate has released; nil outside of an answer.
+    package var answer: [String]?
     /// Returns the words for a code that the edition does not know, such as a sender or a login; nil for other texts.
     package var wording: @Sendable (String, Field, Language) -> String? = { _, _, _ in nil }
 
     package init(
         proceeding: Proceeding, edition: Edition, step: (kind: CardKind, values: Values),
-        opening: (kind: CardKind, values: Values), number: String, until: Day? = nil, answer: String? = nil
+        opening: (kind: CardKind, values: Values), number: String, until: Day? = nil, answer: [String]? = nil
     ) {
         self.proceeding = proceeding
         self.edition = edition
@@ -30,16 +30,20 @@ package struct LetterText: Sendable {
 
     /// Returns the letter, or nil if the proceeding has none for this step.
     package func text(in language: Language, received: Day) -> String? {
+        paragraphs(in: language, received: received).map(OfficialPaper.text(ofSections:))
+    }
+
+    private func paragraphs(in language: Language, received: Day) -> [[String]]? {
         let context = ConditionContext(edition: edition, received: received)
         let texts = proceeding.letters.filter {
             $0.kind == step.kind.code && $0.condition.holds(over: step.values, in: context)
         }
         guard !texts.isEmpty else { return nil }
-        var paragraphs = texts.map { letter in Self.filled(letter.text[language]) { value(of: $0, language) } }
+        var paragraphs = texts.map { letter in Self.lines(letter.text[language]) { value(of: $0, language) } }
         if let answer, !texts.contains(where: { Self.names(in: $0.text[language]).contains(Self.figures) }) {
             paragraphs.insert(answer, at: 0)
         }
-        return paragraphs.joined(separator: "\n\n")
+        return paragraphs
     }
 
     /// Returns the letter as a paper to sign, or nil if the proceeding has none for this step.
@@ -49,29 +53,58 @@ package struct LetterText: Sendable {
     ///   - office: the body that decided; empty if it is not known.
     ///   - official: the officer who signs; empty if it is not known.
     ///   - namesAddressee: false for officers who see no person. The paper then leaves room for the addressee.
+    ///   - warnings: lines above the title.
     package func paper(
-        in language: Language, on day: Day, from office: String, signedBy official: String, namesAddressee: Bool = true
+        in language: Language, on day: Day, from office: String, signedBy official: String,
+        namesAddressee: Bool = true, warnings: [String] = []
     ) -> String? {
-        guard let text = text(in: language, received: day) else { return nil }
+        guard let paragraphs = paragraphs(in: language, received: day) else { return nil }
         let addressee = namesAddressee ? addressee(in: language) ?? "" : ""
         let head = OfficialPaper.head(number: number, day: day, from: office, to: addressee, in: language)
-        let paragraphs = text.split(whereSeparator: \.isNewline).map(String.init)
-        return OfficialPaper(title: proceeding.labels[language], lines: head + paragraphs, official: official)
-            .text(in: language)
+        var paper = OfficialPaper(
+            title: proceeding.labels[language], lines: head + paragraphs.joined(), official: official)
+        paper.warnings = warnings
+        return paper.text(in: language)
     }
 
     /// Returns who gets the letter, or nil if the proceeding does not say.
     package func addressee(in language: Language) -> String? {
-        proceeding.addressee.map { label in Self.filled(label[language]) { value(of: $0, language) } }
+        proceeding.addressee.map { label in
+            Self.filled(label[language]) { value(of: $0, language).joined(separator: " ") }
+        }
     }
 
-    /// Returns the text with values in place of the names in braces.
-    package static func filled(_ text: String, _ value: (String) -> String) -> String {
+    /// Returns the lines of a paragraph, with values in place of the names in braces. A paragraph without words of its
+    /// own is quoted, so that its value cannot pass for a statement of the office.
+    ///
+    /// - Parameter value: returns the lines of a value. A line break inside one of them begins no unquoted line.
+    package static func lines(_ text: String, _ value: (String) -> [String]) -> [String] {
+        let hasOwnWords = expanded(text) { name, _ in name == figures ? name : "" }.contains(where: \.isLetter)
+        let whole = expanded(text) { name, beginsLine in
+            var lines = value(name)
+            if !hasOwnWords {
+                lines = lines.flatMap { $0.split(whereSeparator: \.isNewline).map(String.init) }
+            } else if beginsLine, name != figures, let first = lines.first {
+                lines[0] = OfficialPaper.leading(first)
+            }
+            return lines.map(OfficialPaper.escaped).joined(separator: "\n")
+        }
+        let lines = whole.split(separator: "\n").map(String.init)
+        return hasOwnWords ? lines : lines.map(OfficialPaper.quoted)
+    }
+
+    /// Returns the text as one line, with values in place of the names in braces.
+    private static func filled(_ text: String, _ value: (String) -> String) -> String {
+        expanded(text) { name, _ in OfficialPaper.escaped(value(name)) }
+    }
+
+    /// Replaces the names in one pass, so that braces in a value stay text.
+    private static func expanded(_ text: String, _ value: (_ name: String, _ beginsLine: Bool) -> String) -> String {
         var letter = ""
-        var rest = text[...]
+        var rest = OfficialPaper.escaped(text)[...]
         while let start = rest.firstIndex(of: "{"), let end = rest[start...].firstIndex(of: "}") {
             letter += rest[..<start]
-            letter += value(String(rest[rest.index(after: start)..<end]))
+            letter += value(String(rest[rest.index(after: start)..<end]), letter.allSatisfy(\.isWhitespace))
             rest = rest[rest.index(after: end)...]
             // A typed text or an initial can bring its own end of the sentence.
             if rest.first == ".", let last = letter.last, ".!?…".contains(last) { rest = rest.dropFirst() }
@@ -99,20 +132,20 @@ package struct LetterText: Sendable {
         return tidied.hasSuffix(",") ? String(tidied.dropLast()) : tidied
     }
 
-    private func value(of name: String, _ language: Language) -> String {
+    private func value(of name: String, _ language: Language) -> [String] {
         switch name {
-        case Self.number: return number
-        case Self.until: return until?.words ?? ""
-        case Self.figures: return answer ?? ""
+        case Self.number: return [number]
+        case Self.until: return [until?.words ?? ""]
+        case Self.figures: return answer ?? []
         default: break
         }
         let isOfOpening = name.hasPrefix(Self.ofOpening)
         let (kind, values) = isOfOpening ? opening : step
         guard let field = kind.field(path: isOfOpening ? String(name.dropFirst(Self.ofOpening.count)) : name) else {
-            return ""
+            return []
         }
         let words = edition.words(for: values, of: field, in: language)
-        return wording(words, field, language) ?? words
+        return [wording(words, field, language) ?? words]
     }
 
     // MARK: Names in braces

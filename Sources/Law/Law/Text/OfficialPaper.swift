@@ -1,6 +1,10 @@
 /// Paper that an office signs, such as a letter or an answer sheet. Each line of its text is a paragraph, and an empty
 /// line precedes each section.
+///
+/// Every string is one line, whatever it contains. Only this type writes line breaks, so no value can forge a line.
 package struct OfficialPaper: Sendable {
+    /// Warnings above the title.
+    package var warnings: [String] = []
     package var title: String
     /// Lines below the title: who writes to whom, number and day, and then the text.
     package var lines: [String]
@@ -18,10 +22,65 @@ package struct OfficialPaper: Sendable {
 
     package func text(in language: Language) -> String {
         let room = official.isEmpty ? Self.signer(in: language) : [official + " " + Self.blank]
-        let signature = [Self.signature[language]] + room
-        return ([[title] + lines] + sections + [signature]).map { $0.joined(separator: "\n") }
-            .joined(separator: "\n\n") + "\n"
+        let signature = Self.signature[language] + "\n" + Self.text(of: room)
+        return Self.text(ofSections: [warnings, [title] + lines] + sections) + "\n\n" + signature + "\n"
     }
+
+    // MARK: Escaping
+
+    /// Returns the text of lines without head and signature. Blank lines are left out, since they would end a section.
+    package static func text(of lines: [String]) -> String {
+        lines.map(escaped).filter { !$0.allSatisfy(\.isWhitespace) }.map { line in
+            // Readers end a paper at this heading.
+            Language.allCases.contains { signature[$0] == line } ? quoted(line) : line
+        }.joined(separator: "\n")
+    }
+
+    static func text(ofSections sections: [[String]]) -> String {
+        sections.map(text(of:)).filter { !$0.isEmpty }.joined(separator: "\n\n")
+    }
+
+    /// Returns the text with a space for each character that ends a line, controls a terminal or turns text around.
+    package static func escaped(_ text: String) -> String {
+        var (line, blanks) = (String.UnicodeScalarView(), 0)
+        for scalar in text.unicodeScalars {
+            let shown = isPrintable(scalar) ? scalar : " "
+            blanks = shown.properties.isWhitespace ? blanks + 1 : 0
+            if blanks <= maxBlanks { line.append(shown) }
+        }
+        return String(line)
+    }
+
+    /// Longest run of spaces. A longer one could push the rest of a value to the start of the next printed line.
+    private static let maxBlanks = 4
+
+    private static func isPrintable(_ scalar: Unicode.Scalar) -> Bool {
+        switch scalar.properties.generalCategory {
+        case .control, .lineSeparator, .paragraphSeparator: false
+        // The soft hyphen and the joiners occur inside names.
+        case .format: scalar == "\u{AD}" || scalar == "\u{200C}" || scalar == "\u{200D}"
+        default: true
+        }
+    }
+
+    /// Marks a line whose words are not the office's own.
+    package static func quoted(_ line: String) -> String { "> " + line }
+
+    /// Returns a value that begins a line. It gets quotation marks if it could pass for a named fact or a list item.
+    package static func leading(_ value: String) -> String {
+        let text = escaped(value)
+        let isMarkup =
+            text.unicodeScalars.contains(":")
+            || ["–", ">"].contains(text.unicodeScalars.first { !$0.properties.isWhitespace })
+        return isMarkup ? "«\(text)»" : text
+    }
+
+    /// Returns a row of a table. Its first column ends at the first colon, so the name keeps none.
+    package static func row(_ name: String, _ value: String) -> String {
+        escaped(name).replacing(": ", with: ", ") + ": " + value
+    }
+
+    // MARK: Head and signature
 
     /// Returns the lines with which a letter begins.
     ///

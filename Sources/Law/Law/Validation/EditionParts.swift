@@ -33,6 +33,7 @@ struct EditionParts {
                 add("indicator \(code)", in: "forms.json", of: "form \(form.key)", true)
             }
         }
+        if edition.offences != nil { add("the states of offences", in: "forms.json", edition.derived.text) }
         for one in edition.proceedings { add("proceeding \(one.code)", in: one.code + ".json", one) }
         for place in edition.settlements { add("settlement \(place.id)", in: "settlements.json", place) }
         for day in edition.calendar.daysOff { add("the day off \(day.text)", in: "calendar.json", on: day, true) }
@@ -42,6 +43,8 @@ struct EditionParts {
         add("the comparison", in: "likeness.json", edition.likeness)
         add("the storage terms", in: StorageTermLoader.file, edition.storage)
         add("the collections", in: CollectionLoader.file, edition.collections)
+        add("the audiences", in: AudienceLoader.file, edition.audiences)
+        add("the terms of convictions", in: ConvictionTermLoader.file, edition.convictionTerms)
         add("the presentation", in: PresentationLoader.file, edition.presentation)
     }
 

@@ -46,11 +46,19 @@ package struct EditionValidator {
                 var unread = try UnreadValidator(loader: loader).members()
                 let edition = try loader.load()
                 let ofPages = PresentationLoader.defect(of: loader.files[PresentationLoader.file], in: edition)
-                for defect in [edition.storage.defect, edition.collections.defect, ofPages].compactMap(\.self) {
+                for defect in [edition.storage.defect, edition.collections.defect, edition.audiences.defect, ofPages]
+                    .compactMap(\.self)
+                {
                     found.append(defect)
                     unread.removeAll { $0.file == defect.file }
                 }
-                let brokenForms = edition.forms.compactMap { $0.defect ?? $0.paperDefect }
+                if let defect = ConvictionTermLoader.defect(in: try loader.root(ConvictionTermLoader.file), of: edition)
+                {
+                    found.append(defect)
+                    unread.removeAll { $0.file == defect.file }
+                }
+                let brokenForms = ([edition.derived.defect] + edition.forms.map { $0.defect ?? $0.paperDefect })
+                    .compactMap(\.self)
                 // The loader does not read the members after a defect.
                 if let defect = edition.laterDefect {
                     found.append(defect)
@@ -58,6 +66,7 @@ package struct EditionValidator {
                     found += brokenForms.isEmpty ? unread : unread.filter { $0.file != "forms.json" }
                 }
                 found += try collisions(in: edition, NameValidator(files: loader.files)) + brokenForms
+                found += AudienceLoader.defects(of: edition)
                 found += try TermStartValidator(loader: loader, edition: edition, base: base).defects()
             }
         } catch {

@@ -137,8 +137,10 @@ struct ProceedingValidator {
         case .card(let condition, let field):
             guard let opening = edition.kind(proceeding.opening) else { return nil }
             guard let field else { return (condition, opening) }
-            guard case .reference(let kinds)? = opening.field(field)?.type, kinds.count == 1,
-                let named = edition.kind(kinds[0])
+            guard case .reference(let kinds)? = opening.field(field)?.type,
+                // A proposal to publish can also name a card of a case that never came to court.
+                kinds.count == 1 || field == proceeding.publication?.reference,
+                let named = kinds.first.flatMap({ edition.kind($0) })
             else { throw file.defect("`ref` of a need must be a field of \(opening.code) that names one kind of card") }
             return (condition, named)
         }

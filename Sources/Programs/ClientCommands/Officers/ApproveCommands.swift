@@ -57,8 +57,8 @@ struct ApproveRequest: NodeCommand {
             try await send(ApprovalRequest(verb: "approve", password: password, code: code))
         }
         let value = try JSONReader.read(answer)
+        SetupText.announceEnd(if: value["ends_setup"] == .bool(true))
         let text = ApprovedText.text(value, of: approval?.operation ?? "", approval?.request ?? .null)
-        if operation == .issueCertificate || operation?.changesOfficers == true { SecretFolder.protectOutput() }
         if let folder {
             let files = ApprovedText.files(value, of: operation) ?? [("request-\(number).txt", text + "\n")]
             try folder.write(files, isQuiet: json)

@@ -34,6 +34,7 @@ struct OfficerOptions: ParsableArguments {
             return try await connection.withClient { try await $0.ask(.changeOfficer, request) }
         }
         if json { Console.say(answer.json) } else { OfficerText.say(answer) }
+        SetupText.announceEnd(if: answer.endsSetup)
     }
 }
 
@@ -165,17 +166,24 @@ struct OfficerReset: Command {
 
 struct OfficerToken: Command {
     static let configuration = CommandConfiguration(
-        commandName: "token", abstract: "Issue an API token for an agency's client. Centre only; audited.",
+        commandName: "token",
+        abstract: "Issue an API token for an agency's client or a scheduled feed. Centre only; audited.",
         discussion: """
             The token allows an API client to submit documents for one sender only. The officer must be a registrar \
             and is responsible for the client. An earlier token for the same sender expires a week later.
 
               esep officer token police-75 --sender POLICE-75 --to 2027-12-31 \\
                 --act 23-k --basis "agreement 7" --data centre
+
+            Without --sender, the officer must be an analyst without a territory. That token reads only feeds and \
+            figures, for jobs that cannot type a TOTP code.
+
+              esep officer token nightly-feed --to 2027-12-31 \\
+                --act 24-k --basis "order 12" --data centre
             """)
 
-    @Argument(help: "The login of the registrar who is responsible for the API client.") var login: String
-    @Option(help: "The code of the only sender whose documents are accepted.") var sender: String
+    @Argument(help: "The login of the registrar or analyst who is responsible for the client.") var login: String
+    @Option(help: "For a registrar: the code of the only sender whose documents are accepted.") var sender: String?
     @Option(help: "The last day on which the token is valid, such as 2027-12-31.") var to: String
     @OptionGroup var options: OfficerOptions
 

@@ -21,7 +21,6 @@ struct OfficerListOptions: ParsableArguments {
         func deliver(_ list: OfficerListAnswer, areFirstHalves: Bool) throws {
             try folder?.write(PasswordSlips(list, areFirstHalves: areFirstHalves).files, isQuiet: shared.json)
             guard shared.json else { return }
-            SecretFolder.protectOutput()
             Console.say(list.json)
         }
         do {
@@ -33,6 +32,7 @@ struct OfficerListOptions: ParsableArguments {
                 }
             }
             try deliver(answer, areFirstHalves: false)
+            SetupText.announceEnd(if: answer.endsSetup)
             if !shared.json { Console.say("Officers with a new password: \(answer.officers.count).") }
         } catch var problem as ProblemAnswer where !problem.firstHalves.isEmpty {
             try deliver(OfficerListAnswer(officers: problem.firstHalves), areFirstHalves: true)

@@ -28,7 +28,7 @@ enum OfficerText {
     }
 
     private static func credentials(_ officer: OfficerAnswer) -> String {
-        let tokens = officer.tokens.map { "token for \($0.sender) until \($0.to)" }
+        let tokens = officer.tokens.map { "token for \($0.sender.isEmpty ? "feeds" : $0.sender) until \($0.to)" }
         return ((officer.hasPassword ? ["password"] : []) + (officer.hasCertificate ? ["certificate"] : []) + tokens)
             .joined(separator: ", ")
     }

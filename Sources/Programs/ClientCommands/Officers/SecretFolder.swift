@@ -33,7 +33,6 @@ package struct SecretFolder {
     package func write(_ files: [File], isQuiet: Bool = false) throws {
         for file in files {
             guard let reason = Self.failure(writing: file.text, to: path + "/" + file.name) else { continue }
-            Self.protectOutput()
             for file in files { Console.say("\(file.name):\n\(file.text)") }
             throw Failure(
                 "The request was carried out, but \(path)/\(file.name) cannot be written: \(reason).",
@@ -63,10 +62,13 @@ package struct SecretFolder {
     }
 
     /// Closes the file to other accounts if the shell has sent the standard output to one.
-    static func protectOutput() {
+    static func protectOutput() { protect(STDOUT_FILENO) }
+
+    /// Closes an open file to other accounts. The mode of `open` does not apply to a file that exists.
+    static func protect(_ descriptor: Int32) {
         var status = stat()
-        guard fstat(STDOUT_FILENO, &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return }
-        fchmod(STDOUT_FILENO, status.st_mode & 0o700)
+        guard fstat(descriptor, &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return }
+        fchmod(descriptor, status.st_mode & 0o700)
     }
 }
 

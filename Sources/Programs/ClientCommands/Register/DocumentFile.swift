@@ -60,9 +60,21 @@ struct DocumentFile {
         return .workbook(try WorkbookDocuments(bytes, tables, language: language))
     }
 
-    /// Returns to the beginning of a regular file.
-    func rewind() throws {
-        guard lseek(descriptor, 0, SEEK_SET) == 0 else {
+    /// Returns the remarks about a regular file that the shell has made the standard input; nil for a pipe. The
+    /// position in the file stays.
+    func remarksAhead(in input: DocumentInput) throws -> TableRemarks? {
+        var status = stat()
+        let start = lseek(descriptor, 0, SEEK_CUR)
+        guard start >= 0, fstat(descriptor, &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return nil }
+        var (rest, remarks) = (input, TableRemarks())
+        while let batch = try rest.next({ _ in }) { remarks.add(batch.remarks) }
+        try rewind(to: start)
+        return remarks
+    }
+
+    /// Returns to an earlier position of a regular file.
+    func rewind(to offset: Int = 0) throws {
+        guard lseek(descriptor, offset, SEEK_SET) == offset else {
             throw Failure("The file \(path) cannot be read twice.", remedy: "Give a regular file, or - for stdin.")
         }
     }

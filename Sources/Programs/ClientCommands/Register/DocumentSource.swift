@@ -105,10 +105,17 @@ final class DocumentSource: AsyncSequence, Sendable {
 
     private let state: Mutex<State>
     private let bounds: Bounds
+    private let accepted: Set<TableOmission>
     let sent: SentLines
 
-    /// - Parameter progress: bar that follows the sent lines. A check needs it, because valid documents get no result.
-    init(input: DocumentInput, sent: SentLines, bounds: Bounds, progress: ProgressBar? = nil) {
+    /// - Parameters:
+    ///   - progress: bar that follows the sent lines. A check needs it, because valid documents get no result.
+    ///   - accepted: omissions that do not end the input. A stream shows its omissions only while it is sent.
+    init(
+        input: DocumentInput, sent: SentLines, bounds: Bounds, progress: ProgressBar? = nil,
+        accepted: Set<TableOmission> = Set(TableOmission.allCases)
+    ) {
+        self.accepted = accepted
         state = Mutex(State(input: input, progress: progress))
         self.sent = sent
         self.bounds = bounds
@@ -139,6 +146,11 @@ final class DocumentSource: AsyncSequence, Sendable {
             }
             do {
                 guard let batch = try state.input.next({ sent.read(bytes: $0) }) else { return false }
+                guard accepted.isSuperset(of: batch.remarks.omissions()) else {
+                    sent.note(batch.remarks)
+                    state.input = .end
+                    return false
+                }
                 sent.add(batch)
                 state.chunk = batch.chunk
                 state.unsent = 0

@@ -25,11 +25,11 @@ package struct RegisterCommand: NodeCommand {
               esep generate --kind all --territory KZ-75 --count 1000 --seed 1 |
                 esep register --kind auto --file - --data kz-75
 
-            A table needs a header row with the names or labels of fields (esep catalogue show CR-1). Hidden rows, \
-            totals, notes and columns of your own are skipped, and reported before anything is sent. Separate several \
-            codes or articles in one cell by commas. Or put the first article into the columns articles.code and \
-            articles.part, the second into articles.2.code and articles.2.part, and so on. Write other sets as JSON in \
-            one cell.
+            A table needs a header row with the names or labels of fields (esep catalogue show CR-1). A table with \
+            hidden parts, totals, notes or filled columns of your own is refused, unless --skip names them. Separate \
+            several codes or articles in one cell by commas. Or put the first article into the columns articles.code \
+            and articles.part, the second into articles.2.code and articles.2.part, and so on. Write other sets as \
+            JSON in one cell.
 
             The whole file is checked first. If it is damaged or has no header row, none of its documents is \
             registered. To register rejected documents, correct them in FILE.rejected.ndjson and give that file to \
@@ -44,9 +44,10 @@ package struct RegisterCommand: NodeCommand {
 
               esep register --check --kind CR-1 --file march.xlsx
 
-            Exit status: 0 all visible documents registered, 2 some rejected, 1 ended early (acknowledged documents \
-            are registered). With --json, "skipped_rows" counts the hidden rows, totals and notes, and \
-            "skipped_sheets" the sheets that are hidden or have no header. Each appears only if it is not zero.
+            Exit status: 0 all documents registered, 2 some rejected or the table needs --skip, 1 ended early \
+            (acknowledged documents are registered). With --json, "omissions" has the values for --skip, \
+            "skipped_rows" counts the hidden rows, totals and notes, and "skipped_sheets" the sheets that are hidden \
+            or have no header. Each appears only if there are any.
             """)
 
     @Option(help: "The card kind of all documents, or auto if each names its own in form_code.") var kind: String
@@ -65,6 +66,7 @@ package struct RegisterCommand: NodeCommand {
     var control: String?
     @Flag(help: "Read the input as CSV without detecting its format.") var csv = false
     @Flag(name: .customLong("check"), help: "Only check the documents. Needs no node.") var isOnlyChecked = false
+    @OptionGroup var skipping: SkipOption
     @OptionGroup var wording: WordsOption
     @OptionGroup package var target: NodeOptions
 
@@ -99,7 +101,8 @@ package struct RegisterCommand: NodeCommand {
         var input = try opened.documents(tables, language: words)
         var skippedSheets: [String] = []
         if !opened.isStream {
-            let findings = try check(input, size: opened.textSize)
+            if case .workbook(let documents) = input { skippedSheets = documents.passedOver }
+            let findings = try check(input, size: opened.textSize, skippedSheets: skippedSheets)
             try opened.rewind()
             if !findings.isEmpty {
                 tables?.findings = findings
@@ -107,12 +110,15 @@ package struct RegisterCommand: NodeCommand {
                 input = .end
                 input = try opened.documents(tables, language: words)
             }
-            if case .workbook(let documents) = input { skippedSheets = documents.passedOver }
-            reportSkippedSheets(skippedSheets)
             if let totals {
                 try await checkTotals(input, totals)
                 try opened.rewind()
             }
+        } else if csv, !isOnlyChecked, let remarks = try opened.remarksAhead(in: input),
+            !skipping.accepted.isSuperset(of: remarks.omissions())
+        {
+            report(remarks)
+            try requireAcceptedBeforeSending(remarks, [])
         }
         let rejectFile = rejects ?? (file == "-" ? "stdin" : file) + ".rejected.ndjson"
         if isOnlyChecked, try await !nodeChecks() {
@@ -120,8 +126,9 @@ package struct RegisterCommand: NodeCommand {
                 try await catalogue(), rejects: RejectFile(rejectFile, followsLinks: rejects != nil))
             try check.run(input, kind: only, language: words)
             if opened.isStream { report(check.remarks) }
-            let summary = check.json.with(check.remarks, skippedSheets: skippedSheets.count)
+            let summary = check.json.with(check.remarks, skippedSheets: skippedSheets)
             if json { Console.say(summary) } else { Console.say(check.text(in: words)) }
+            try requireAccepted(check.remarks, skippedSheets)
             if check.rejected > 0 { throw ExitCode(2) }
             return
         }
@@ -130,15 +137,16 @@ package struct RegisterCommand: NodeCommand {
         var run = RegisterRun(
             sent: sent, rejects: RejectFile(rejectFile, followsLinks: rejects != nil), receipts: numbers,
             progress: isOnlyChecked ? nil : progress)
-        run.skippedSheets = skippedSheets.count
+        run.skippedSheets = skippedSheets
         run.isOnlyChecked = isOnlyChecked
         let second = isOnlyChecked && !opened.isStream ? try DocumentFile(path: file) : nil
         defer { second?.close() }
         if let second { run.replay = second.textSize == nil ? input : try second.documents(tables, language: words) }
         let source = DocumentSource(
             input: input, sent: second == nil ? sent : SentLines(areKept: false),
-            bounds: isOnlyChecked ? .check(ofStream: opened.isStream) : bounds, progress: isOnlyChecked ? progress : nil
-        )
+            bounds: isOnlyChecked ? .check(ofStream: opened.isStream) : bounds,
+            progress: isOnlyChecked ? progress : nil,
+            accepted: isOnlyChecked ? Set(TableOmission.allCases) : skipping.accepted)
         try await send(source, &run, totals, isStream: opened.isStream)
     }
 
@@ -158,13 +166,18 @@ package struct RegisterCommand: NodeCommand {
         } catch let unreachable as Failure {
             failure = unreachable
         }
-        try run.finish(isComplete: failure == nil && sent.failure == nil)
+        let refusal = skipping.refusal(
+            of: sent.remarks.omissions(skippedSheets: run.skippedSheets),
+            isPartlyStored: !isOnlyChecked && run.accepted + run.duplicates > 0, in: words)
+        try run.finish(isComplete: failure == nil && sent.failure == nil && (isOnlyChecked || refusal == nil))
         // The remarks about a file are printed before the first card is sent. A stream can be read only once.
         if isStream { report(sent.remarks) }
         report(run, sent.remarks)
         if isOnlyChecked, source.counts.requests > 1 { Console.complain(RegisterWords.checkedInParts[words]) }
         if var failure {
-            if !isOnlyChecked, run.accepted + run.duplicates > 0, !failure.remedy.contains(run.repetition) {
+            if !isOnlyChecked, run.accepted + run.duplicates > 0, !failure.remedy.contains(run.repetition),
+                failure.remedy != ProblemAnswer.closedOfficeRemedy
+            {
                 failure.remedy += " " + run.repetition
             }
             throw failure
@@ -175,6 +188,7 @@ package struct RegisterCommand: NodeCommand {
                 ru: "Подтверждённое остаётся в силе.")
             throw Failure(problem.message[words], remedy: "\(problem.remedy[words]) \(registered[words])")
         }
+        if let refusal { throw refusal }
         if let totals, let counted = run.totals { try compare(counted, with: totals, stored: Int(counted.stored)) }
         if run.rejected > 0 { throw ExitCode(2) }
     }
@@ -189,7 +203,23 @@ package struct RegisterCommand: NodeCommand {
         throw Failure("\(problem.code): \(problem.message[words]).", remedy: problem.remedy[words])
     }
 
+    private func requireAccepted(_ remarks: TableRemarks, _ skippedSheets: [String]) throws {
+        let omissions = remarks.omissions(skippedSheets: skippedSheets)
+        if let refusal = skipping.refusal(of: omissions, in: words) { throw refusal }
+    }
+
     // MARK: Before anything is sent
+
+    private func requireAcceptedBeforeSending(_ remarks: TableRemarks, _ skippedSheets: [String]) throws {
+        do {
+            try requireAccepted(remarks, skippedSheets)
+        } catch {
+            // Programs read the summary after the exit status 2.
+            let zeros = JSONValue.members(["accepted": .count(0), "rejected": .count(0), "duplicates": .count(0)])
+            if json { Console.say(zeros.with(remarks, skippedSheets: skippedSheets)) }
+            throw error
+        }
+    }
 
     /// Returns true if the user has named a node that accepts documents from this user.
     private func nodeChecks() async throws -> Bool {
@@ -216,10 +246,11 @@ package struct RegisterCommand: NodeCommand {
     }
 
     /// Reads the whole file. Throws if it cannot be read to its end. A text without cards gives only a warning, because
-    /// a program can export a file every day, and some days have no cards.
+    /// a program can export a file every day, and some days have no cards. Also throws for omissions that the user has
+    /// not accepted, except with `--check`, which first reports the errors of the other rows.
     ///
     /// - Returns: the findings with which a table must be read again.
-    private func check(_ input: DocumentInput, size: UInt64?) throws -> FileCheck.Findings {
+    private func check(_ input: DocumentInput, size: UInt64?, skippedSheets: [String]) throws -> FileCheck.Findings {
         var rest = input
         var check = FileCheck()
         var progress = ProgressBar(total: size, unit: "documents read", isLogged: true)
@@ -234,6 +265,8 @@ package struct RegisterCommand: NodeCommand {
         }
         try check.finish()
         report(check.remarks)
+        reportSkippedSheets(skippedSheets)
+        if !isOnlyChecked || !check.hasCards { try requireAcceptedBeforeSending(check.remarks, skippedSheets) }
         let problem = FileProblem.noCards
         if !check.hasCards {
             guard case .text = input else { throw problem }
@@ -340,11 +373,14 @@ package struct RegisterCommand: NodeCommand {
 }
 
 extension JSONValue {
-    /// Returns this summary with the numbers of skipped rows and sheets, if there are any.
-    func with(_ remarks: TableRemarks, skippedSheets: Int) -> JSONValue {
+    /// Returns this summary with the numbers of skipped rows and sheets and the omissions, if there are any.
+    func with(_ remarks: TableRemarks, skippedSheets: [String]) -> JSONValue {
         guard case .object(let members) = self else { return self }
-        let counts = [("skipped_rows", remarks.skippedRows), ("skipped_sheets", skippedSheets)].filter { $0.1 > 0 }
-        return .object(members + counts.map { Member($0.0, .count(UInt64($0.1))) })
+        let counts = [("skipped_rows", remarks.skippedRows), ("skipped_sheets", skippedSheets.count)]
+        var added: [Member] = counts.filter { $0.1 > 0 }.map { Member($0.0, .count(UInt64($0.1))) }
+        let omissions = remarks.omissions(skippedSheets: skippedSheets).map(\.rawValue)
+        if !omissions.isEmpty { added.append(Member("omissions", .texts(omissions))) }
+        return .object(members + added)
     }
 }
 
@@ -377,6 +413,7 @@ package struct LineFile {
         if !isOwn {
             // Pipes and devices cannot be truncated.
             guard ftruncate(descriptor, 0) == 0 || errno == EINVAL else { throw failure() }
+            SecretFolder.protect(descriptor)
             isOwn = true
         }
         var rest = bytes[...]

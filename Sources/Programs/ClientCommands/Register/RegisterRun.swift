@@ -40,7 +40,7 @@ struct RegisterRun {
     private var refusedByNode: UInt64 = 0
     /// True if the node stores nothing. A valid document without warnings then gets no result.
     var isOnlyChecked = false
-    var skippedSheets = 0
+    var skippedSheets: [String] = []
     /// Second reader of the file, which fills `sent` as results arrive. A request can thus be larger than the memory.
     var replay = DocumentInput.end
 
@@ -167,7 +167,8 @@ struct RegisterRun {
         return stopped.map { problem in
             Failure(
                 "The node stopped accepting documents after line \(lastLine): \(problem.detail)",
-                remedy: "\(problem.remedy) \(repetition)")
+                remedy: problem.remedy.text == ProblemAnswer.closedOfficeRemedy
+                    ? problem.remedy.text : "\(problem.remedy) \(repetition)")
         }
     }
 

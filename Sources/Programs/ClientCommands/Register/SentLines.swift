@@ -51,7 +51,7 @@ package final class SentLines: Sendable {
         state.withLock { $0.rejects.append(reject) }
     }
 
-    private func note(_ remarks: TableRemarks) {
+    func note(_ remarks: TableRemarks) {
         state.withLock { $0.remarks.add(remarks) }
     }
 

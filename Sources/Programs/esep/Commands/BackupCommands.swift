@@ -67,6 +67,9 @@ struct BackupCreate: NodeCommand {
             folders. Backups are incremental. A backup is complete only after it has been read back, and older backups \
             are deleted only then. With --address, give absolute paths on the node's machine.
 
+            Data can be restored only with a backup of the keys. Without --keys-to, the command therefore fails unless \
+            the last backup of the keys is current, and the node can read it.
+
               esep backup create --to /srv/backups/kz-75-1 --key backup.pub \\
                 --keys-to /mnt/safe --keep 14 --data /var/lib/esep/kz-75-1
             """)
@@ -78,6 +81,8 @@ struct BackupCreate: NodeCommand {
         help: ArgumentHelp(
             "Also back up the keys, to this folder. Keep it apart from the data, on another medium.", valueName: "dir"))
     var keysTo: String?
+    @Flag(help: "Accept a backup that no backup of the keys opens. The node's status does not count it.")
+    var withoutKeys = false
     @Option(help: "Delete older backups, so that this many remain. Default: delete none.") var keep: UInt64?
     @OptionGroup var target: NodeOptions
 
@@ -90,7 +95,8 @@ struct BackupCreate: NodeCommand {
             Console.complain("The node uses \(absolute(key)) and \(absolute(to)) on its own machine.")
         }
         let request = BackupRequest(
-            to: absolute(to), keyFile: absolute(key), keysTo: keysTo.map(absolute), keep: keep)
+            to: absolute(to), keyFile: absolute(key), keysTo: keysTo.map(absolute), keep: keep,
+            withoutKeys: withoutKeys ? true : nil)
         let answer = try await connection.withClient { client in
             var answer: BackupAnswer = try await client.ask(.startBackup, request)
             var bar = ProgressBar(total: nil, unit: "bytes")
@@ -174,11 +180,12 @@ struct BackupVerify: Command {
     static let configuration = CommandConfiguration(
         commandName: "verify", abstract: "Read all backups in a folder and check that they can be restored.",
         discussion: """
-            Without a key, every byte is compared with its digest. With --key and --keys, every backup is also \
-            decrypted, and SQLite checks its database in a temporary file. Exit status 1 means that at least one \
-            backup is damaged.
+            Every byte is compared with its digest. With --key and --keys, every backup is also decrypted, and SQLite \
+            checks its database in a temporary file. Only then is a backup called good. Exit status 1 means that a \
+            backup is damaged, lacks its keys, or was not checked in full.
 
-              esep backup verify /srv/backups/kz-75-1
+              esep backup verify /srv/backups/kz-75-1 --key backup.key --keys /mnt/safe
+              esep backup verify /srv/backups/kz-75-1 --bytes-only
             """)
 
     @Argument(help: "Folder of `esep backup create --to`.") var folder: String
@@ -187,6 +194,8 @@ struct BackupVerify: Command {
     var keys: String?
     @Option(help: ArgumentHelp("Folder for the temporary file. Default: TMPDIR or /tmp.", valueName: "dir"))
     var scratch: String?
+    @Flag(help: "Succeed if the bytes are intact, although a restore was not checked. Needs no keys.")
+    var bytesOnly = false
     @Flag(help: "Print JSON.") var json = false
 
     mutating func validate() throws {
@@ -204,8 +213,8 @@ struct BackupVerify: Command {
             let lines = verdicts.map { verdict in
                 JSONValue.members([
                     "backup": .count(UInt64(verdict.head.number)), "made_at": .string(verdict.head.madeAt),
-                    "passed": .bool(verdict.fault == nil), "finding": .text(verdict.fault),
-                    "unchecked": .text(verdict.unchecked),
+                    "passed": .bool(passes(verdict)), "finding": .text(verdict.fault),
+                    "unchecked": .text(unchecked(verdict)),
                 ])
             }
             Console.say(.members(["backups": .array(lines), "damaged": .texts(damaged)]))
@@ -214,15 +223,31 @@ struct BackupVerify: Command {
             for verdict in verdicts {
                 table.add(
                     "\(verdict.head.number)", LocalTime.text(verdict.head.madeAt),
-                    verdict.fault ?? verdict.unchecked.map { "bytes good; \($0)" } ?? "good")
+                    verdict.fault ?? unchecked(verdict).map { "bytes intact; \($0)" }
+                        ?? "good: the keys open it, and its database is intact")
             }
             Console.say(table.text)
-            if key == nil, verdicts.contains(where: { $0.unchecked != nil }) {
-                Console.complain("With --key and --keys, the databases are checked, too.")
-            }
             for name in damaged { Console.complain("warning: the head of \(name) cannot be read") }
         }
         guard verdicts.allSatisfy({ $0.fault == nil }), damaged.isEmpty else { throw ExitCode(1) }
+        guard !verdicts.isEmpty else {
+            throw Failure("\(folder) holds no complete backup.", remedy: "Make one: `esep backup create`.")
+        }
+        guard verdicts.allSatisfy(passes) else {
+            throw Failure(
+                "The bytes are intact, but it is unknown whether the backups can be restored.",
+                remedy: (key == nil ? "Give --key and --keys" : "Give --scratch a folder with more space")
+                    + ", or accept this check with --bytes-only.")
+        }
+    }
+
+    /// Returns what the check has left out; nil if it has shown that the backup can be restored.
+    private func unchecked(_ verdict: BackupCheck.Verdict) -> String? {
+        key == nil ? "keys and database were not checked" : verdict.unchecked
+    }
+
+    private func passes(_ verdict: BackupCheck.Verdict) -> Bool {
+        verdict.fault == nil && (bytesOnly || unchecked(verdict) == nil)
     }
 }
 
@@ -248,9 +273,11 @@ struct BackupRestoreCommand: Command {
             "Use the newest backup that is not after this time (UTC+5) or position. Default: the newest.",
             valueName: "time|position"))
     var to: RestoreLimit?
-    @Option(help: ArgumentHelp("Store the operator's secret here instead of in the directory.", valueName: "file"))
+    @Option(help: NewSecretFile.help)
     var secretFile: String?
     @Flag(help: "Restore the backup even if SQLite finds damage in its database.") var damaged = false
+    @Flag(help: "Restore even if the keys lack some data or passwords, or if later data can exist elsewhere.")
+    var incomplete = false
     @Flag(help: "Only show the chosen backup and what it lacks.") var dryRun = false
     @Flag(help: "Print JSON.") var json = false
 
@@ -261,16 +288,25 @@ struct BackupRestoreCommand: Command {
         if !json { say(restore.choice) }
         var next: String?
         if !dryRun {
+            guard incomplete || !restore.choice.isIncomplete else {
+                let lacks = json ? restore.choice.lacks : []
+                throw Failure(
+                    (lacks + ["The restored node would be incomplete. Nothing was restored."]).joined(separator: " "),
+                    remedy: "Give another backup or later keys, or accept the loss with --incomplete.")
+            }
+            let secret = try NewSecretFile(secretFile, data: data, holding: restore.secret)
             let progress = ShownProgress(unit: "bytes")
-            defer { progress.finish() }
+            defer {
+                progress.finish()
+                if next != nil { secret.announce() }
+            }
             next = try restore.run(
-                to: absolute(data), secretFile: secretFile.map(absolute), acceptsDamage: damaged,
+                to: absolute(data), secretFile: secret.path, acceptsDamage: damaged,
                 progress: progress.update)
         }
         if json { return Console.say(Self.json(restore.choice, next)) }
         guard let next else { return Console.say("Nothing was restored.") }
         Console.say("restored to \(absolute(data))")
-        if let warning = NodeDirectory(absolute(data)).secretWarning { Console.complain(warning) }
         Console.say(next)
     }
 

@@ -76,7 +76,9 @@ struct BundleExport: Command {
             var table = Table(.text("file"), .number("bytes"))
             for (file, bytes) in zip(writer.files, writer.sizes) { table.add(file, DisplayText.grouped(bytes)) }
             Console.say(table.text)
-            let what = last < first ? "nothing new; the bundle asks for a receipt" : "entries \(first) to \(last)"
+            // With --from, or with a note of the node, the log can have unconfirmed entries outside the bundle.
+            let empty = from == nil && next.isEmpty ? "nothing new" : "no entries of this log"
+            let what = last < first ? "\(empty); the bundle asks for a receipt" : "entries \(first) to \(last)"
             Console.say("\(what). Carry it to the centre: esep bundle import \(writer.files.joined(separator: " "))")
             if !next.isEmpty { Console.say(next) }
         } catch {
@@ -131,7 +133,7 @@ struct BundleImportCommand: Command {
     var files: [String]
     @Option(help: "At the centre: write the receipt for the territory here.") var receipt: String?
     @Flag(help: "Copy entries that only a fenced copy of this stopped node has.") var adopt = false
-    @Option(help: ArgumentHelp("With --adopt: the operator's secret, if not in the directory.", valueName: "file"))
+    @Option(help: ArgumentHelp("With --adopt: the operator's secret, if its file has moved.", valueName: "file"))
     var secretFile: String?
     @Flag(help: "Check the files without importing them.") var dryRun = false
     @Flag(help: "Print JSON.") var json = false

@@ -41,7 +41,7 @@ struct CertificateIssue: Command {
     @Option(help: ArgumentHelp("Folder for cert.pem, key.pem and authority.pem.", valueName: "dir")) var out: String
     @Option(
         help: ArgumentHelp(
-            "The operator's secret, if the node is stopped and the secret is not in its directory.", valueName: "file"))
+            "The operator's secret, if the node is stopped and the secret's file has moved.", valueName: "file"))
     var secretFile: String?
     @OptionGroup var connection: Connection
 
@@ -106,7 +106,7 @@ struct CertificateRenew: Command {
     @Option(help: ArgumentHelp("The directory of a stopped centre node.", valueName: "dir")) var data: String
     @Option(help: ArgumentHelp("Renew this certificate of another node. Replaces the file.", valueName: "file"))
     var file: String?
-    @Option(help: ArgumentHelp("The operator's secret, if it is not in the directory.", valueName: "file"))
+    @Option(help: ArgumentHelp("The operator's secret, if its file has moved.", valueName: "file"))
     var secretFile: String?
 
     func execute() async throws {

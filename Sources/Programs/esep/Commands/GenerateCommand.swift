@@ -17,7 +17,9 @@ struct GenerateCommand: Command {
 
             Articles occur as often as in the territory's offences of a real year, and severities as often as in the \
             country. Without --from, the events lie in the last 60 days, and most cards are written on the last \
-            working day. Cards about earlier acts are marked as late.
+            working day. Cards about earlier acts are marked as late. With --kind all, about a quarter of the \
+            registered offences are removed by later decisions. --real-year then writes only criminal cases, with \
+            their decisions; with --kind CR-1, it writes only the offences that count under an article.
 
             --beside creates a folder for data that does not fit into the NDJSON output. The first sender of each kind \
             signs its documents, with the certificate and key in senders/. control.txt contains the control totals. \
@@ -29,7 +31,7 @@ struct GenerateCommand: Command {
                 > cards.ndjson
               esep generate --kind CR-1 --territory KZ-10 --count 200 --seed 7 --faults 0.1
               esep generate --territory KZ-62 --count 100000 --of-country --seed 1
-              esep generate --kind CR-1 --territory KZ-39 --real-year 100 --seed 1
+              esep generate --territory KZ-39 --real-year 100 --seed 1
               esep generate --territory KZ-75 --count 9000 --seed 2 --faults 0.4 \\
                 --beside wrong > wrong.ndjson
             """)
@@ -82,6 +84,7 @@ struct GenerateCommand: Command {
             signs: beside != nil, circle: circle)
         settings.size = realYear.map { .realYear(percent: $0) } ?? (ofCountry ? .shareOfCountry : .count)
         settings.isWrittenOnLastDay = from == nil
+        settings.hasHistories = true
         let catalogue = try await EditionFolder.editions(connection.explicit)
         var generator: DocumentGenerator
         var folder: BesideFolder?

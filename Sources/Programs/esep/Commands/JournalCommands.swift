@@ -23,7 +23,7 @@ struct JournalProof: NodeCommand {
             The proof contains no personal data. `esep journal check-proof` checks it on any machine, without a node.
 
               esep journal proof 2026/00000123 --to proof.txt --data centre
-              esep journal proof KZ-75/12 --head kept.txt --to proof.txt --data centre
+              esep journal proof KZ-75/12 --head kept.txt --to entry.txt --data centre
 
             The second command names log and index, as `esep journal show` prints them. With --head, the proof also \
             shows that nothing was changed since the head that you kept.
@@ -33,13 +33,14 @@ struct JournalProof: NodeCommand {
     @Option(help: ArgumentHelp("A signed tree head or proof that you saved earlier.", valueName: "file")) var head:
         String?
     @Option(help: ArgumentHelp("File for the proof. Default: standard output.", valueName: "file")) var to: String?
+    @Flag(help: "Replace the file of --to if it exists.") var replace = false
     @OptionGroup var target: NodeOptions
 
     func execute() async throws {
         let since = try head.map { String(try ProofCheck.keptSize(textFile($0))) }
         let query = [("entry", entry), ("since", since)]
         let answer: ProofAnswer = try await connection.withClient { try await $0.ask(.proveEntry, query: query) }
-        if let to { try textToFile(answer.proof, to) }
+        if let to { try textToFile(answer.proof, to, replaces: replace) }
         if json { return Console.say(answer.json) }
         guard let to else { return Console.write(Array(answer.proof.utf8), to: STDOUT_FILENO) }
         let kept = head.map { " --head \($0.shellWord)" } ?? ""

@@ -15,8 +15,8 @@ struct NodeAdopt: Command {
             start, this node appends the missing entries to its log, each once and under a new number. `esep node \
             status` lists them.
 
-            A centre that was restored from a backup does not know nodes that joined later. Stop such a node, join a \
-            new one for the territory, and give the directory of the old one here.
+            A centre that was restored from a backup does not know nodes that joined later. Stop such a node, and join \
+            a new one with `esep node join --rebuild`. Before its first start, give the directory of the old one here.
 
               esep node adopt /mnt/fenced/kz-75-1 --data /var/lib/esep/kz-75-1 --dry-run
             """)
@@ -24,7 +24,7 @@ struct NodeAdopt: Command {
     @Argument(help: "The other directory. Its node must be stopped. It is only read.") var copy: String
     @Option(help: ArgumentHelp("The directory of the accepted node, which must be stopped.", valueName: "dir"))
     var data: String
-    @Option(help: ArgumentHelp("The operator's secret, if it is not in the directory.", valueName: "file"))
+    @Option(help: ArgumentHelp("The operator's secret, if its file has moved.", valueName: "file"))
     var secretFile: String?
     @Flag(help: "Only compare the copies, without changing anything.") var dryRun = false
     @Flag(help: "Print JSON.") var json = false

@@ -2,6 +2,7 @@ import ArgumentParser
 import Client
 import ClientCommands
 import Contract
+import Law
 import Node
 import NodeBase
 import Synchronization
@@ -33,7 +34,7 @@ struct NodeInit: Command {
     @Option(help: ArgumentHelp("The node's address for other nodes.", valueName: "host:port"))
     var listen = "127.0.0.1:7510"
     @Option(help: ArgumentHelp("Also serve the HTTP API at this address.", valueName: "host:port")) var http: String?
-    @Option(help: ArgumentHelp("Store the operator's secret here instead of in the directory.", valueName: "file"))
+    @Option(help: NewSecretFile.help)
     var secretFile: String?
     @Flag(help: "Print JSON.") var json = false
 
@@ -53,10 +54,11 @@ struct NodeInit: Command {
         {
             return say(present, isChanged: false, json: json)
         }
+        let secret = try NewSecretFile(secretFile, data: data)
         let identity = try await house.initCentre(
-            directory: directory, name: name, listen: listen, http: http, secretFile: secretFile)
+            directory: directory, name: name, listen: listen, http: http, secretFile: secret.path)
         warnOfWildcard(listen)
-        if let warning = NodeDirectory(identity.directory).secretWarning { Console.complain(warning) }
+        secret.announce()
         guard !json else { return say(identity, isChanged: true, json: true) }
         Console.say("\(identity.name): a new centre of cluster \(identity.cluster), in \(identity.directory)")
         Console.say("Start it with: esep node start --data \(data)")
@@ -103,7 +105,8 @@ struct NodeJoin: Command {
 
             The new node replaces all nodes of the territory. If one of them is still connected, --rebuild is refused. \
             To replace it anyway, name it with --replace. The centre then fences it. Without --rebuild, --replace \
-            replaces the named node alone, and restores only its records.
+            replaces the named node alone, and restores only its records. Both options are refused if the last \
+            report of a node shows a backlog. Unreported entries stay in its directory for `esep node adopt`.
 
             With --partner, the new node and a node of the same territory replicate each other's logs, so that every \
             document is on two disks. That node needs an address (`esep node address`), and must reach the centre once \
@@ -144,7 +147,7 @@ struct NodeJoin: Command {
             "Replace only this node. With --rebuild: the connected nodes to replace, separated by commas.",
             valueName: "name"))
     var replace: String?
-    @Option(help: ArgumentHelp("Store the operator's secret here instead of in the directory.", valueName: "file"))
+    @Option(help: NewSecretFile.help)
     var secretFile: String?
     @Flag(help: "Print JSON.") var json = false
 
@@ -160,15 +163,27 @@ struct NodeJoin: Command {
     func execute() async throws {
         Secrecy.begin()
         let token = try SecretWord.read(token, "--token")
-        let options = JoinOptions(
+        var options = JoinOptions(
             directory: absolute(data), token: token, name: name, listen: listen, http: http, peer: peer,
             secretFile: secretFile.map(absolute), isRebuild: rebuild, replaces: replace, partner: partner)
         if let present = try Wiring.house.joinedNode(options) { return say(present, isChanged: false, json: json) }
+        let secret = try NewSecretFile(secretFile, data: data)
+        options.secretFile = secret.path
         let identity = try await Wiring.house.join(options)
         say(identity, isChanged: true, json: json)
-        if let warning = NodeDirectory(identity.directory).secretWarning { Console.complain(warning) }
+        secret.announce()
         if identity.role == .centre, let listen { warnOfWildcard(listen) }
         guard !json else { return }
+        if rebuild || replace != nil {
+            Console.say(
+                """
+                Entries that a replaced node had not sent are only in its directory. If that directory still exists, \
+                deliver them before this node's first start. Stop the replaced node, and run
+                  esep node adopt OLD-DIRECTORY --data \(data)
+                A restored centre no longer waits for the replaced node. Until the adopted decisions arrive, it can \
+                accept old passwords and dismissed officers.
+                """)
+        }
         let inherited = try NodeConfiguration.load(NodeDirectory(identity.directory)).httpAuthorityNames?.first
         let names = (http == nil ? [] : inherited ?? []).map { " --http-name " + $0.shellWord }.joined()
         Console.say("Start it with: esep node start --data \(data)\(names)")
@@ -219,6 +234,7 @@ struct NodeStatusCommand: NodeCommand {
         table.add("role", status.territory.map { "\(status.role) \($0)" } ?? status.role)
         table.add("cluster", status.cluster)
         table.add("version", status.version)
+        if status.isInSetup { table.add("setup", SetupWords.running.en) }
         if let upgrade = status.upgrade { table.add("upgrade", upgrade.rawValue) }
         for row in DerivationText.rows(status.derivationPasses) { table.add(row.name, row.text) }
         table.add("state", status.reason.isEmpty ? status.state : "\(status.state): \(status.reason)")
@@ -272,7 +288,7 @@ struct NodeVerify: Command {
     @Flag(help: "Only recompute the centre's registers and compare them with the stored tables.")
     var accounts = false
     @Flag(help: "First rebuild damaged indexes. Changes nothing if a table is damaged.") var repair = false
-    @Option(help: ArgumentHelp("The operator's secret, if it is not in the directory.", valueName: "file"))
+    @Option(help: ArgumentHelp("The operator's secret, if its file has moved.", valueName: "file"))
     var secretFile: String?
     @Flag(help: "Print JSON.") var json = false
 
@@ -311,7 +327,7 @@ struct NodeVerify: Command {
         defer { bar.finish() }
         let connection = try Connection.parse(["--data", data])
         let answer = try await connection.withClient { client in
-            var answer: AccountsCheckAnswer = try await client.ask(.startAccountsCheck, DecisionAnswer())
+            var answer: AccountsCheckAnswer = try await client.ask(.startAccountsCheck)
             while answer.state == "running" {
                 bar.total = answer.total
                 bar.update(done: answer.done, count: answer.done)

@@ -32,7 +32,7 @@ struct NodeMoved: Command {
     @Option(help: ArgumentHelp("The directory of the stopped node.", valueName: "dir")) var data: String
     @Flag(help: "At the centre: the files are the last state of the stopped node.") var complete = false
     @Option(help: "The sentence that the first run printed.") var sentence: String?
-    @Option(help: ArgumentHelp("The operator's secret, if it is not in the directory.", valueName: "file"))
+    @Option(help: ArgumentHelp("The operator's secret, if its file has moved.", valueName: "file"))
     var secretFile: String?
 
     func execute() async throws {

@@ -22,7 +22,7 @@ struct NodeReport: Command {
             """)
 
     @Option(help: ArgumentHelp("A new file for the report.", valueName: "file")) var to: String
-    @Option(help: ArgumentHelp("The operator's secret, if it is not in the directory.", valueName: "file"))
+    @Option(help: ArgumentHelp("The operator's secret, if its file has moved.", valueName: "file"))
     var secretFile: String?
     @Flag(help: "Do not verify the files of a stopped node. Verification can take a long time.") var withoutVerify =
         false

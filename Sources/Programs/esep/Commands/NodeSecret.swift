@@ -21,6 +21,8 @@ struct NodeSecret: Command {
         Secrecy.begin()
         try await Wiring.house.moveSecret(of: absolute(data), to: absolute(to))
         Console.say("The secret is now in \(absolute(to)). Keep a second copy: without the secret, the keys are lost.")
-        Console.say("Earlier copies of \(data) still contain the secret. Delete them.")
+        Console.say(
+            "Earlier copies of \(data) can contain the secret, and a former file outside the directory stays. Delete "
+                + "them, unless another node uses that file.")
     }
 }

@@ -38,7 +38,7 @@ struct NodeStart: Command {
             """)
 
     @Option(help: ArgumentHelp("The node's directory.", valueName: "dir")) var data: String
-    @Option(help: ArgumentHelp("The operator's secret, if it is not in the directory.", valueName: "file"))
+    @Option(help: ArgumentHelp("The operator's secret, if its file has moved.", valueName: "file"))
     var secretFile: String?
     @Option(
         help: ArgumentHelp(

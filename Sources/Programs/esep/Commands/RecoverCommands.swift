@@ -38,7 +38,7 @@ struct RecoverOptions: ParsableArguments {
             "Output of plan --json on another machine. Can be repeated.", valueName: "file"))
     var summary: [String] = []
     @Option(help: "Continue from this node (name or number), even if another has more entries.") var node: String?
-    @Option(help: ArgumentHelp("The operator's secret, if it is not in the directory.", valueName: "file"))
+    @Option(help: ArgumentHelp("The operator's secret, if its file has moved.", valueName: "file"))
     var secretFile: String?
     @Flag(help: "Show all rows of long lists.") var all = false
     @Flag(help: "Print JSON, which --summary reads on another machine.") var json = false

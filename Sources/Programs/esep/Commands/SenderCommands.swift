@@ -20,8 +20,11 @@ struct SenderCommands: AsyncParsableCommand {
 struct SenderRegister: NodeCommand {
     static let configuration = CommandConfiguration(
         commandName: "register",
-        abstract: "Register a sender, or change its certificate and expected cards. Centre only.",
+        abstract: "Register a sender, or change its certificate and expected cards. Needs the centre.",
         discussion: """
+            A registration releases the cards that are held because the sender was unknown (V031). Without options, \
+            the command also confirms a sender that the end of setup has registered.
+
             With --cert, the sender's documents must be signed (V002, V003). This applies at each territory as soon as \
             it has received the decision. With --owes, the sender must submit these cards or a zero report every month \
             (V015), and a card given as RF-1/quarter every quarter. With --territory, the form DISCIPLINE counts these \
@@ -67,7 +70,8 @@ struct SenderRegister: NodeCommand {
 
 struct SenderClose: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "close", abstract: "Close the load of a legacy register against the source's count. Centre only.",
+        commandName: "close",
+        abstract: "Close the load of a legacy register against the source's count. Needs the centre.",
         discussion: """
             The command is refused unless the centre has exactly this many uncancelled cards of the register. \
             Afterwards, nodes refuse further cards of the register (D030), but accept corrections. A load cannot be \
@@ -96,13 +100,41 @@ struct SenderClose: NodeCommand {
 
 struct SenderList: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "list", abstract: "List the registered senders that the node knows.")
+        commandName: "list", abstract: "List the registered senders that the node knows, and those to review.",
+        discussion: """
+            A second table has the senders that the end of setup has registered, until `esep sender register` \
+            confirms them. At the centre, it also has the unregistered senders whose cards are held.
+            """)
 
+    @Flag(help: "With --json, list the unregistered senders too, and count cards. Only at the centre.")
+    var unregistered = false
     @OptionGroup var target: NodeOptions
 
     func execute() async throws {
-        let senders: [SenderAnswer] = try await connection.withClient { try await $0.list(.listSenders) }
-        if json { Console.say(JSONValue.values(senders)) } else { Console.say(Self.table(senders)) }
+        let query: [(String, String?)] = [("unregistered", unregistered || !json ? "true" : nil)]
+        let senders: [SenderAnswer] = try await connection.withClient { try await $0.list(.listSenders, query: query) }
+        guard !json else { return Console.say(JSONValue.values(senders)) }
+        Console.say(Self.table(senders.filter { $0.review != SenderAnswer.unregistered }))
+        let waiting = senders.filter { $0.review != nil }
+        guard !waiting.isEmpty else { return }
+        Console.say("\nTo review:\n" + Self.reviewTable(waiting))
+        Console.say(
+            """
+            Confirm a sender with `esep sender register CODE`, which also releases its cards. Withdraw a wrong \
+            registration with `esep sender revoke CODE --registration`. For a look-alike, see \
+            `esep held list --body CODE`.
+            """)
+    }
+
+    private static func reviewTable(_ senders: [SenderAnswer]) -> String {
+        var table = Table(.text("code"), .text("state"), .number("cards"), .number("held"))
+        for sender in senders {
+            let unknown = sender.resembles.map { "look-alike of \($0)" } ?? "not registered"
+            table.add(
+                sender.code, sender.review == SenderAnswer.automatic ? "registered at the end of setup" : unknown,
+                sender.cards.map { String($0) } ?? "", sender.heldCards.map { String($0) } ?? "")
+        }
+        return table.text
     }
 
     static func table(_ senders: [SenderAnswer]) -> String {
@@ -129,7 +161,7 @@ struct SenderList: NodeCommand {
 
 struct SenderRevoke: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "revoke", abstract: "Revoke a sender's certificates. Centre only.",
+        commandName: "revoke", abstract: "Revoke a sender's certificates, or its registration. Needs the centre.",
         discussion: """
             Nodes that have received the revocation refuse all documents signed with the certificate (V002), whatever \
             their date.
@@ -140,13 +172,17 @@ struct SenderRevoke: NodeCommand {
 
     @Argument(help: "The sender's code.") var code: String
     @Option(help: "The id of one certificate in `esep sender list`. Default: all certificates.") var certID: String?
+    @Flag(help: "Withdraw the registration of a sender without certificates. After setup, all its cards are then held.")
+    var registration = false
     @OptionGroup var act: ActOptions
     @OptionGroup var target: NodeOptions
 
     func execute() async throws {
-        let request = SenderRevokeRequest(certificateID: certID, act: act.fields)
+        let request = SenderRevokeRequest(
+            certificateID: certID, registration: registration ? true : nil, act: act.fields)
         guard let answer: SenderAnswer = try await fetch(.revokeSender, of: ["code": code], request) else { return }
-        Console.say(SenderList.table([answer]))
+        let withdrawn = "\(code) is no longer registered. After setup, its cards are held until it is registered again."
+        Console.say(registration ? withdrawn : SenderList.table([answer]))
     }
 }
 

@@ -60,6 +60,7 @@ package struct ApprovalOperations {
     /// cases the change of an officer needs the caller's password.
     package func requireSecondOfficer(for call: ServiceCall, role: OfficerRole) async throws(NodeError) {
         guard rules.needsConsent(to: call.operation, call.body, role: role, of: call.caller) else {
+            try requireAnotherPerson(in: call)
             return try await requirePassword(for: call)
         }
         if [.registerSender, .closeSender].contains(call.operation), !law.current.isOn(.requiresLoadApproval) {
@@ -79,6 +80,19 @@ package struct ApprovalOperations {
         let id = try await secrets.keep(request: request.bytes)
         let approval = try await ask(call, role, request: id)
         throw try needsSecondOfficer(approval, call)
+    }
+
+    /// Throws if a sole operator adds a login with the own IIN, which could approve nothing.
+    private func requireAnotherPerson(in call: ServiceCall) throws(NodeError) {
+        let rules = rules
+        guard let login = call.caller.login, let change = StoredRequest(call).officerChange,
+            rules.addsSecondOperator(change, by: login), let own = rules.officers.person(login),
+            try officers.planned(OfficerChanges(call), by: [call.caller]).flatMap(\.others)
+                .contains(.officerPerson(login: change.login, mark: own))
+        else { return }
+        throw NodeError(
+            .refused, "This IIN is your own. Nothing was changed.", remedy: rules.wayToSecondOfficer(.operator),
+            field: "iin")
     }
 
     /// True if the call repeats a replacement that is complete. Such a call changes nothing, so it needs no approval.
@@ -120,6 +134,7 @@ package struct ApprovalOperations {
 
     /// Throws if the request would be refused even with consent, as far as this can be known before.
     private func checkPossible(_ call: ServiceCall) async throws(NodeError) {
+        try await requireFinishedDerivation(for: call)
         switch call.operation {
         case .changeOfficer, .changeOfficers: try await requirePassword(for: call)
         case .changeConfig:
@@ -140,6 +155,10 @@ package struct ApprovalOperations {
             _ = try await carryOut(call.asDryRun)
         default: return
         }
+    }
+
+    private func requireFinishedDerivation(for call: ServiceCall) async throws(NodeError) {
+        if call.operation.has(.commitsFigures) { _ = try await DerivationGuard(decisions.store) }
     }
 
     /// Attempts to get a number for a request. Each failure means that another request got the number.
@@ -183,7 +202,7 @@ package struct ApprovalOperations {
         if let stored, rules.isUndisputed(stored, approval, by: caller) {
             try rules.checkUndisputed(approval, caller)
         } else {
-            try rules.checkApprover(caller, of: approval)
+            try rules.checkApprover(caller, of: approval, stored)
         }
         guard let request = stored else {
             throw NodeError(
@@ -196,6 +215,7 @@ package struct ApprovalOperations {
             try await officers.requirePassword(of: caller, agreeingBy: consent)
         }
         if request.operation == .changeMembers { try await prepareVoters(call, approval, caller) }
+        try await requireFinishedDerivation(for: call)
         // Committed first, so that two officers who agree at the same moment do not carry out the request twice.
         do throws(NodeError) {
             try await decide(.given(number: approval.number), approval, caller)
@@ -319,6 +339,7 @@ package struct ApprovalOperations {
         let bytes = try rules.shows(approval, to: caller) ? secrets.request(approval.request) : nil
         let request = bytes.flatMap { StoredRequest(bytes: $0) }
         var shown = request?.shown ?? .null
+        if caller.login == nil, rules.officers.areRequired { shown = shown.withoutIINs }
         if case .object(let members) = shown, let request, rules.state(of: approval) == "waiting" {
             do throws(NodeError) {
                 shown = .object(members + (try await extent(of: request, caller)))
@@ -381,6 +402,18 @@ extension NodeError {
             "This needs a second \(approval.role). Request \(approval.number) is stored until \(approval.until.text). "
                 + "Nothing else was done.",
             remedy: (first ?? "") + next + (later ?? ""))
+    }
+}
+
+extension JSONValue {
+    /// The request without the IINs of officers, which only an officer who has signed in may read.
+    fileprivate var withoutIINs: JSONValue {
+        switch self {
+        case .object(let members):
+            .object(members.filter { $0.name != "iin" }.map { .init($0.name, $0.value.withoutIINs) })
+        case .array(let values): .array(values.map(\.withoutIINs))
+        default: self
+        }
     }
 }
 

@@ -38,7 +38,8 @@ package struct ApprovalRules {
 
     /// True if two logins of one person could agree with each other, because the centre knows the person of no officer.
     package var mayBeOnePerson: Bool {
-        !officers.knowsPersons && Self.rolesOfTwo.contains { officers.active(role: $0, on: today) > 1 }
+        officers.isInSetup && !officers.knowsPersons
+            && Self.rolesOfTwo.contains { officers.active(role: $0, on: today) > 1 }
     }
 
     /// Requests to which a second officer can still agree.
@@ -56,12 +57,16 @@ package struct ApprovalRules {
     // MARK: Asking
 
     /// Returns true if the request must wait for consent. The table of rights has already demanded it for this kind of
-    /// request. The first officer of a role decides alone until there is a second one. Afterwards nobody does, even if
-    /// all others have left.
+    /// request. During setup, the first officer of a role decides alone until there is a second one. Afterwards no
+    /// officer does, even if all others have left.
     package func needsConsent(
         to operation: Contract.Operation, _ body: [UInt8], role: OfficerRole, of caller: Caller
     ) -> Bool {
-        guard officers.hasHadTwoOfficers(role: role.rawValue, until: today) else { return false }
+        let isAlone =
+            officers.isInSetup
+            ? !officers.hasHadTwoOfficers(role: role.rawValue, until: today)
+            : isExempt(ServiceCall(operation, body: body, caller: caller))
+        if isAlone { return false }
         guard operation == .changeOfficer, let request = try? OfficerChangeRequest(bytes: body),
             request.verb == OfficerRules.Verb.disable.rawValue, let officer = officers.officer(request.login)
         else { return true }
@@ -93,7 +98,8 @@ package struct ApprovalRules {
                 "This request needs two officers, and a system account does not show who uses it. Nothing was changed.",
                 remedy: "Sign in with `esep sign-in LOGIN`, then repeat the command.")
         }
-        guard isOpen || hasSecond(role.rawValue, beside: caller) else { throw noSecond(role) }
+        let needsIINs = !recordsMissingIIN(request.officerChange)
+        guard isOpen || hasSecond(role.rawValue, beside: caller, needsIINs: needsIINs) else { throw noSecond(role) }
         guard waiting.count < Self.waitingMost else {
             throw NodeError(
                 .busy, "\(Self.waitingMost) requests wait for a second officer already. Nothing was changed.",
@@ -102,8 +108,14 @@ package struct ApprovalRules {
     }
 
     private func noSecond(_ role: OfficerRole) -> NodeError {
-        let active = officers.list.map(\.login).filter { isActive($0, role.rawValue) }
-        let unknown = officers.unknownPersons(among: active).joined(separator: ", ")
+        NodeError(
+            .refused,
+            "This needs two officers with the role \(role.rawValue), and no other one can agree. Nothing was changed.",
+            remedy: officers.isInSetup ? wayToSecondOfficerInSetup(role) : wayToSecondOfficer(role))
+    }
+
+    private func wayToSecondOfficerInSetup(_ role: OfficerRole) -> Sentence {
+        let unknown = unknownPersons(among: activeLogins(role.rawValue)).joined(separator: ", ")
         var remedy: Sentence =
             role == .operator
             ? """
@@ -115,18 +127,15 @@ package struct ApprovalRules {
         if !unknown.isEmpty {
             remedy += " The IIN of \(unknown) can be given in the same way: `esep officer reset LOGIN --iin -`."
         }
-        return NodeError(
-            .refused,
-            "This needs two officers with the role \(role.rawValue), and no other one can agree. Nothing was changed.",
-            remedy: remedy)
+        return remedy
     }
 
     /// Returns true if an officer of the role can agree to a request of the caller.
-    private func hasSecond(_ role: String, beside caller: Caller) -> Bool {
+    private func hasSecond(_ role: String, beside caller: Caller, needsIINs: Bool) -> Bool {
         guard let login = caller.login else { return false }
         return officers.list.contains { officer in
             isActive(officer.login, role) && !officers.areOneOfficer(login, officer.login)
-                && officers.unknownPersons(among: [login, officer.login]).isEmpty
+                && (!needsIINs || unknownPersons(among: [login, officer.login]).isEmpty)
         }
     }
 
@@ -166,8 +175,7 @@ package struct ApprovalRules {
         let asker = Caller(officer: approval.officer)
         guard operatorOpenToObjection(in: request, of: asker) != nil else { return false }
         guard asker.login == nil, let login = caller.login else { return objectionEnd(of: approval) <= today }
-        let operators = officers.list.filter { isActive($0.login, OfficerRole.operator.rawValue) }
-        return operators.map(\.login) == [login] || objectionEnd(of: approval) <= today
+        return activeLogins(OfficerRole.operator.rawValue) == [login] || objectionEnd(of: approval) <= today
     }
 
     /// Returns true if the request gives an officer a password or a token of which the asker and the one who agrees get
@@ -189,8 +197,11 @@ package struct ApprovalRules {
     }
 
     /// Throws unless the caller is another officer of the role, and the first officer can still sign in.
-    package func checkApprover(_ caller: Caller, of approval: Approval) throws(NodeError) {
+    package func checkApprover(
+        _ caller: Caller, of approval: Approval, _ request: StoredRequest? = nil
+    ) throws(NodeError) {
         guard let login = caller.login else {
+            if Caller(officer: approval.officer).login == nil { throw openToObjection(approval) }
             throw NodeError(
                 .refused, "A system account does not show who uses it, so it cannot approve. Nothing was changed.",
                 remedy: "Sign in with `esep sign-in LOGIN`, then repeat the command.")
@@ -204,15 +215,7 @@ package struct ApprovalRules {
                     """, field: "approval")
         }
         guard isActive(login, approval.role) else { throw Self.otherRole(approval) }
-        guard let first = Caller(officer: approval.officer).login else {
-            throw NodeError(
-                .refused,
-                "Request \(approval.number) comes from a system account, which does not show who uses it. "
-                    + "Nothing was changed.",
-                remedy: """
-                    If nobody objects, run `esep approve \(approval.number)` from \(objectionEnd(of: approval).text) on.
-                    """, field: "approval")
-        }
+        guard let first = Caller(officer: approval.officer).login else { throw openToObjection(approval) }
         try checkFirst(first, of: approval)
         guard !officers.areOnePerson(first, login) else {
             throw NodeError(
@@ -221,12 +224,14 @@ package struct ApprovalRules {
                     + "Nothing was changed.",
                 remedy: "Ask another \(approval.role) to run `esep approve \(approval.number)`.", field: "approval")
         }
-        let unknown = officers.unknownPersons(among: [first, login]).joined(separator: ", ")
-        guard unknown.isEmpty else {
+        let unknown = unknownPersons(among: [first, login]).joined(separator: ", ")
+        guard unknown.isEmpty || recordsMissingIIN(request?.officerChange) else {
             throw NodeError(
                 .refused,
                 "The IIN of \(unknown) is not known, so \(first) and \(login) may be one person. Nothing was changed.",
-                remedy: "An operator gives the IIN: `esep officer reset LOGIN --iin -`.", field: "approval")
+                remedy: lacksTwoOperators
+                    ? wayToSecondOfficer(.operator) : "An operator gives the IIN: `esep officer reset LOGIN --iin -`.",
+                field: "approval")
         }
         guard !officers.areDeputyAndReplaced(first, login) else {
             throw NodeError(
@@ -235,6 +240,16 @@ package struct ApprovalRules {
                     + "Nothing was changed.",
                 remedy: "Ask another \(approval.role) to run `esep approve \(approval.number)`.", field: "approval")
         }
+    }
+
+    private func openToObjection(_ approval: Approval) -> NodeError {
+        NodeError(
+            .refused,
+            "Request \(approval.number) comes from a system account, which does not show who uses it. "
+                + "Nothing was changed.",
+            remedy: """
+                If nobody objects, run `esep approve \(approval.number)` from \(objectionEnd(of: approval).text) on.
+                """, field: "approval")
     }
 
     private func checkFirst(_ login: String, of approval: Approval) throws(NodeError) {

@@ -30,6 +30,10 @@ package struct DecisionOperations {
     }
 
     package func add(to handlers: inout Handlers) {
+        handlers[.listSenders] = { call throws(NodeError) in
+            guard call.query["unregistered"] == "true" else { return .list(law.senderAnswers) }
+            return .list(try sendersWithUnknown())
+        }
         handlers[.registerSender] = { call throws(NodeError) in
             let request: SenderRegisterRequest = try call.request()
             return .value(try await registerSender(request, caller: call.caller))
@@ -37,6 +41,9 @@ package struct DecisionOperations {
         handlers[.closeSender] = { call throws(NodeError) in .value(try await loads.close(call)) }
         handlers[.revokeSender] = { call throws(NodeError) in
             let request: SenderRevokeRequest = try call.request()
+            if request.registration == true {
+                return .value(try await withdrawSender(call.name("code"), request, caller: call.caller))
+            }
             return .value(
                 try await revokeSender(
                     call.name("code"), certificateID: request.certificateID, act: try ActRequest(request.act),
@@ -99,7 +106,7 @@ package struct DecisionOperations {
             try self.certificate(pem, from: from, to: to)
         }
         let name = request.name ?? ""
-        if law.current.senders.sender(request.code) == nil || certificate != nil || !name.isEmpty {
+        if law.current.senders.sender(request.code)?.needsReview != false || certificate != nil || !name.isEmpty {
             matters.append(
                 .senderRegistered(SenderRegistration(code: request.code, name: name, certificate: certificate)))
         }
@@ -182,15 +189,22 @@ package struct DecisionOperations {
     /// Throws if the code is malformed or belongs to a node. A node's own acts carry its place as sender and are not
     /// signed.
     private func requireSenderCode(_ code: String) throws(NodeError) {
+        // The end of setup registers a code as the stored cards have it.
+        if law.current.senders.sender(code)?.needsReview == true { return }
         let isNode = code == AuthorName.centre.place || law.catalogue.newest.region(code) != nil
         let isWellFormed =
-            !code.isEmpty && code.utf8.count <= 32
+            !code.isEmpty && code.utf8.count <= 64
             && code.utf8.allSatisfy { $0 > 0x20 && $0 < 0x7F && $0 != UInt8(ascii: "/") }
         guard !isNode, isWellFormed else {
             throw NodeError(
                 .invalid, "\(code) cannot be the code of a sender.",
-                remedy: "Give the code that its documents carry in sender_subject: up to 32 ASCII characters.",
+                remedy: "Give the code that its documents carry in sender_subject: up to 64 ASCII characters.",
                 field: "code")
+        }
+        if let office = law.current.senders.office(resembledBy: code, among: law.current.officeCodes) {
+            throw NodeError(
+                .conflict, "\(code) is a look-alike of the office \(office). Nothing was changed.",
+                remedy: "An office needs no registration. Choose a different code for another body.", field: "code")
         }
         guard let twin = law.current.senders.twin(of: code) else { return }
         throw NodeError(
@@ -222,11 +236,15 @@ package struct DecisionOperations {
     }
 
     private func view(ofSender code: String) throws(NodeError) -> SenderAnswer {
+        SenderAnswer(try registered(code), on: SystemClock.today)
+    }
+
+    func registered(_ code: String) throws(NodeError) -> SenderRegister.Sender {
         guard let sender = law.current.senders.sender(code) else {
             throw NodeError(
                 .notFound, "No sender \(code) is registered.", remedy: "See `esep sender list`.", field: "code")
         }
-        return SenderAnswer(sender, on: SystemClock.today)
+        return sender
     }
 
     // MARK: Editions

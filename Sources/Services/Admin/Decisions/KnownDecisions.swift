@@ -13,7 +13,7 @@ extension LawInForce {
         return current.senders.list.map { SenderAnswer($0, on: today) }
     }
 
-    var configAnswer: ConfigAnswer { ConfigAnswer(isOn: current.isOn) }
+    var configAnswer: ConfigAnswer { ConfigAnswer(isInSetup: current.isInSetup, isOn: current.isOn) }
 
     func officerAnswers(suspended: Set<String>) -> [OfficerAnswer] {
         let register = current.officers
@@ -114,5 +114,6 @@ extension SenderAnswer {
             }, owes: duty?.kinds ?? [], territory: duty?.territory ?? "", before: sender.earlierUntil?.text,
             act: sender.act.number, date: sender.act.date.text, basis: sender.act.basis)
         closed = sender.closedLoad.map { ClosedLoadAnswer($0) }
+        review = sender.needsReview ? Self.automatic : nil
     }
 }

@@ -99,9 +99,11 @@ package struct LoadOperations {
                 .invalid, "The register has only cards from before \(until.text). Nothing was changed.",
                 remedy: "Give an earlier day in --complete-from.", field: "complete_from")
         }
+        let derivation = try await DerivationGuard(decisions.store)
         let counts = try await withTaskExecutorPreference(Self.thread) { () throws(NodeError) in
             try await count(code, until: until)
         }
+        try derivation.requireUnchanged()
         let territories = try territories(request.territories, withCards: counts.territories)
         guard counts.total == request.cards else {
             throw NodeError(
@@ -122,12 +124,7 @@ package struct LoadOperations {
     }
 
     private func count(_ code: String, until: Day) async throws(NodeError) -> LoadCounts {
-        guard try NodeError.translated(decisions.store.derivedPercent()) == nil else {
-            throw NodeError(
-                .busy, "The centre is recomputing its statistics, so it cannot count the load. Nothing was changed.",
-                remedy: "Repeat the command later. `esep cluster status` shows the progress.")
-        }
-        return try NodeError.translated(decisions.store.loadCounts(of: code, until: until))
+        try NodeError.translated(decisions.store.loadCounts(of: code, until: until))
     }
 
     private func territories(_ named: [String], withCards loaded: Set<String>) throws(NodeError) -> [String] {

@@ -108,13 +108,12 @@ package struct OfficerRules {
     /// Throws if the centre tells officers apart by their persons, and would not know this one. A second login of one
     /// person could then agree with the first.
     private func requirePerson(of officer: Officer, _ request: OfficerChangeRequest) throws(NodeError) {
-        guard officers.knowsPersons, request.iin == nil, officers.person(officer.login) == nil,
+        guard officers.knowsPersons || !officers.isInSetup, request.iin == nil, officers.person(officer.login) == nil,
             ApprovalRules.rolesOfTwo.contains(officer.role)
         else { return }
         throw NodeError(
             .invalid,
-            "The centre knows which persons other officers are, but not who \(officer.login) is. "
-                + "Nothing was changed.",
+            "Approvals need the IIN of \(officer.login), which the centre does not know. Nothing was changed.",
             remedy: "Give the officer's IIN: `--iin -`.", field: "iin")
     }
 
@@ -223,17 +222,7 @@ package struct OfficerRules {
     /// Returns the officer's tokens with a new one at the end, whose hash is still empty. Earlier tokens for the same
     /// sender end soon, and ended tokens are dropped.
     private func tokens(of officer: Officer, _ request: OfficerChangeRequest) throws(NodeError) -> [AgencyToken] {
-        guard officer.role == OfficerRole.registrar.rawValue, officer.isActive(on: today) else {
-            throw NodeError(
-                .refused, "\(officer.login) is no registrar who may sign in now. No token was issued.",
-                remedy: "Add a registrar for the program: `esep officer add LOGIN --role registrar`.", field: "login")
-        }
-        let sender = try text(request.sender, "sender")
-        guard senders.sender(sender) != nil else {
-            throw NodeError(
-                .notFound, "No sender \(sender) is registered. No token was issued.",
-                remedy: "Register the sender first: `esep sender register`.", field: "sender")
-        }
+        let sender = try tokenSender(of: officer, request)
         let to = try Day(try text(request.to, "to"), of: "to")
         let latest = today.adding(days: Self.tokenDays)
         guard today <= to, to <= latest else {
@@ -254,6 +243,33 @@ package struct OfficerRules {
                 field: "login")
         }
         return earlier + [AgencyToken(hash: [], sender: sender, to: to)]
+    }
+
+    /// Returns the sender of a new token; empty for an analyst's token, which reads feeds and figures.
+    private func tokenSender(of officer: Officer, _ request: OfficerChangeRequest) throws(NodeError) -> String {
+        if request.sender == nil, officer.role != OfficerRole.registrar.rawValue {
+            // A territory accepts only its own officers' tokens, and an older node reads each as a sender's.
+            guard officer.role == OfficerRole.analyst.rawValue, officer.territory.isEmpty, officer.isActive(on: today)
+            else {
+                throw NodeError(
+                    .refused, "\(officer.login) is no active analyst of the centre. No token was issued.",
+                    remedy: "Add an analyst without a territory for the job: `esep officer add LOGIN --role analyst`.",
+                    field: "login")
+            }
+            return ""
+        }
+        guard officer.role == OfficerRole.registrar.rawValue, officer.isActive(on: today) else {
+            throw NodeError(
+                .refused, "\(officer.login) is no registrar who may sign in now. No token was issued.",
+                remedy: "Add a registrar for the program: `esep officer add LOGIN --role registrar`.", field: "login")
+        }
+        let sender = try text(request.sender, "sender")
+        guard senders.sender(sender) != nil else {
+            throw NodeError(
+                .notFound, "No sender \(sender) is registered. No token was issued.",
+                remedy: "Register the sender first: `esep sender register`.", field: "sender")
+        }
+        return sender
     }
 }
 

@@ -86,6 +86,7 @@ package struct MemberOperations {
         status.derivationPasses = try DerivationPassAnswer.all(in: store)
         status.awaitedVoters = upgrade.awaited.map(\.name)
         status.isDraining = published.isDraining
+        status.isInSetup = decisions.law.current.isInSetup
         return .centre(status)
     }
 
@@ -341,8 +342,10 @@ package struct MemberOperations {
         check.warnings = members.filter { $0.outage != own.outage }.compactMap(\.failure)
         check.warnings += MemberHealth.warnings(about: members) + arrivals.concerns
         check.warnings += warnings() + decisions.loads.warnings + decisions.law.renewalWarnings
-        check.lenientSettings = Setting.lenient(isOn: decisions.law.current.isOn)
-        check.warnings += try overview.releaseWarnings()
+        try describeSetup(in: &check)
+        check.warnings += try overview.releaseWarnings() + overview.replacedNodeWarnings()
+        check.warnings += decisions.law.current.officers.accountWarnings(
+            territories: try overview.seats().filter(\.closed.isEmpty).map(\.territory), on: SystemClock.today)
         let awaited = try overview.seats().filter(\.isAwaited).map(\.name).joined(separator: ", ")
         if !awaited.isEmpty {
             check.warnings.append(

@@ -95,8 +95,9 @@ package struct TokenOperations {
     }
 
     /// Throws if the officer who issued the token has been disabled since. A dismissed officer could otherwise join a
-    /// machine that reads the persons of a territory.
+    /// machine that reads the persons of a territory. Also throws for a token for the centre that outlived setup.
     package func requireIssuer(of token: StoredToken, hash: [UInt8]) throws {
+        try requireIssueAfterSetup(of: token, hash: hash)
         // A day more than a token can be valid, because clocks differ.
         let life = (Contract.Limits.tokenSecondsMost + 24 * 3600) * 1_000
         let since = token.expiresMilliseconds - min(token.expiresMilliseconds, life)
@@ -105,6 +106,20 @@ package struct TokenOperations {
         else { return }
         throw JoinRefusal(
             code: .unknownToken, reason: "\(officer.login), who issued the token, has been disabled since")
+    }
+
+    /// Throws for an unused token for the centre that is older than the end of setup. Such a token needed no approval.
+    private func requireIssueAfterSetup(of token: StoredToken, hash: [UInt8]) throws {
+        guard token.role == "centre", token.user == nil, !law.current.isInSetup,
+            let end = try store.decisions().first(where: { $0.decision.endsSetup }),
+            try store.journal.issuer(ofToken: hash, since: end.stamp.milliseconds) == nil
+        else { return }
+        throw JoinRefusal(
+            code: .unknownToken,
+            reason: """
+                this token was issued during setup, and ended with it. Two operators issue a new one: \
+                `esep cluster token --role centre`
+                """)
     }
 
     /// Returns the known spelling of a territory's code. Throws if the territory is unknown or closed.

@@ -61,6 +61,11 @@ package final class SignIns: OfficerService {
 
     var register: OfficerRegister { parts.law.current.officers }
     var areRequired: Bool { register.areRequired }
+    var isInSetup: Bool { register.isInSetup }
+    var letsSystemAccountRegister: Bool {
+        let today = Day(milliseconds: parts.moment().wallMilliseconds)
+        return parts.territory.map { register.letsSystemAccountRegister(in: $0, on: today) } ?? false
+    }
     var exist: Bool { !register.officers.isEmpty }
     var haveCertificates: Bool { register.officers.values.contains { !$0.certificateKey.isEmpty && isHere($0) } }
 

@@ -154,6 +154,11 @@ package final class KnownReports: Sendable {
         return last - min(last, seat.frontier)
     }
 
+    /// Returns the entries that a node has reported, by line or bundle, and that the centre lacks.
+    package func reportedBacklog(of seat: CentreSeat) -> UInt64 {
+        max(seat.told - min(seat.told, seat.frontier), carriedBacklog(of: seat) ?? 0)
+    }
+
     private func note(_ report: NodeReportAnswer, of peer: CentrePeer, refused: [String]) {
         state.withLock { state in
             var report = report

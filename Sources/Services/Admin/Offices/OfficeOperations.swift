@@ -55,25 +55,41 @@ package struct OfficeOperations {
         }
     }
 
-    func changeBody(_ change: BodyChangeRequest, caller: Caller) async throws(NodeError) -> BodyAnswer {
-        let words = try checked(ActRequest(change.act), caller)
-        var outcome = try consequences(of: change)
-        if change.isDryRun { return outcome }
+    func changeBody(_ request: BodyChangeRequest, caller: Caller) async throws(NodeError) -> BodyAnswer {
+        let words = try checked(ActRequest(request.act), caller)
+        let (all, bodies) = try NodeError.translated((try store.seats(), try store.bodies()))
+        let change = try spelled(request, bodies)
+        let isClosed = bodies.contains { $0.code == change.territory && $0.closedBy != nil }
+        let seats = try seatsClosed(by: change, among: all)
         let verb: TerritoryAct.Verb =
             switch change.verb {
             case .add: .added
-            case .retire: .retired
+            case .retire: change.force.isEmpty || seats.isEmpty ? .closing : .abandoned
             case .reseat: .reseated
             case .cap: .capped
             }
         let entry = TerritoryAct(
             verb: verb, territory: change.territory, successor: change.successor ?? "",
-            name: (verb == .reseated ? change.node : change.name) ?? "",
+            name: (verb == .reseated ? change.node : verb == .added ? change.name : nil) ?? "",
             rate: UInt32(clamping: change.rate ?? 0), from: UInt16(clamping: change.from ?? 0),
             to: UInt16(clamping: change.to ?? 0), act: words)
-        try await commit([.control(.territory(entry))])
+        let continuesClosing = verb == .closing && isClosed && !seats.isEmpty
+        if !continuesClosing { try requireApplicable(entry, all, bodies) }
+        var outcome = try consequences(of: change, for: seats, isClosed: isClosed)
+        if change.isDryRun { return outcome }
+        try requireDelivered(outcome.closes, by: change)
+        if continuesClosing {
+            for seat in seats where seat.isCutOff { try await acts.commit(.resumed, of: seat, officer: caller.officer) }
+        } else {
+            try await commit([.control(.territory(entry))])
+        }
         outcome.isDone = true
-        if change.verb == .reseat {
+        if verb == .closing {
+            let awaited = try await awaitedNodes(
+                of: change.territory, waits: outcome.closes.allSatisfy { $0.backlog == 0 })
+            outcome.awaited = awaited
+        }
+        if change.verb == .reseat, !isClosed {
             let wanted = TokenIssueRequest(
                 role: "territory", territory: change.territory, ttlSeconds: Self.tokenSeconds)
             do throws(NodeError) {
@@ -94,8 +110,23 @@ package struct OfficeOperations {
     /// Age at which a node's report of its backlog no longer counts: the node may have registered more since.
     private static let reportMilliseconds: UInt64 = 10_000
 
-    private func seatsClosed(by change: BodyChangeRequest) throws(NodeError) -> [CentreSeat] {
-        let seats = try NodeError.translated(store.seats()).filter { $0.territory == change.territory && $0.isInUse }
+    /// Returns the nodes that have not acknowledged the closure of their office.
+    ///
+    /// - Parameter waits: true if all nodes are online and idle. They need a second or two.
+    private func awaitedNodes(of territory: String, waits: Bool) async throws(NodeError) -> [String] {
+        let deadline = ContinuousClock.now + .seconds(waits ? 5 : 0)
+        while true {
+            let seats = try NodeError.translated(store.seats()).filter { $0.territory == territory && $0.isClosing }
+            guard !seats.isEmpty, ContinuousClock.now < deadline, !Task.isCancelled else { return seats.map(\.name) }
+            try? await Task.sleep(for: .milliseconds(100))
+        }
+    }
+
+    private func seatsClosed(by change: BodyChangeRequest, among all: [CentreSeat]) throws(NodeError) -> [CentreSeat] {
+        let seats = all.filter { seat in
+            let mayReturn = change.verb == .reseat ? seat.isResumable : seat.isCutOff
+            return seat.territory == change.territory && (seat.isInUse || mayReturn)
+        }
         guard let node = change.node else { return seats }
         let named = seats.filter { $0.isCalled(node) }
         guard change.verb == .reseat, named.count == 1 else {
@@ -110,8 +141,9 @@ package struct OfficeOperations {
 
     /// Returns what the change would do: which nodes it closes, how many entries they still have to send, and how many
     /// records move.
-    private func consequences(of change: BodyChangeRequest) throws(NodeError) -> BodyAnswer {
-        let seats = try seatsClosed(by: change)
+    private func consequences(
+        of change: BodyChangeRequest, for seats: [CentreSeat], isClosed: Bool
+    ) throws(NodeError) -> BodyAnswer {
         var outcome = BodyAnswer(
             territory: change.territory, isDone: false, closes: [], records: 0, warning: "", token: nil)
         guard change.verb == .retire || change.verb == .reseat else { return outcome }
@@ -121,27 +153,24 @@ package struct OfficeOperations {
             let contact = contacts[seat.author].flatMap {
                 $0.heardMilliseconds + Self.reportMilliseconds < now ? nil : $0
             }
+            let reported = max(deliveries[seat.author]?.waiting ?? 0, overview.reports.carriedBacklog(of: seat) ?? 0)
+            let isDrained = SeatClosure(seat.closed)?.ending == .drained
             return .init(
                 name: seat.name, author: UInt64(seat.author.number), frontier: seat.frontier,
-                backlog: contact?.backlog(at: seat.frontier)
-                    ?? deliveries[seat.author].flatMap { $0.waiting > 0 ? $0.waiting : nil })
+                backlog: isDrained ? 0 : contact?.backlog(at: seat.frontier) ?? (reported > 0 ? reported : nil))
         }
-        if change.verb == .retire, change.successor?.isEmpty == false {
+        if change.verb == .retire, !isClosed, change.successor?.isEmpty == false {
             outcome.records = try NodeError.translated(store.recordsEverHeld(by: change.territory))
         }
-        let unsure = outcome.closes.filter { $0.backlog != 0 }
-        if !unsure.isEmpty {
-            let names = unsure.map { one in
-                if let delivery = deliveries[AuthorNumber(UInt32(clamping: one.author))] {
-                    return delivery.waiting > 0
-                        ? "\(delivery.node) still delivers \(delivery.waiting) entries of \(one.name)"
-                        : "\(one.name) can have entries that it wrote while \(delivery.node) had no copy"
-                }
-                return one.backlog.map { "\(one.name) still has to send \($0) entries" }
-                    ?? "\(one.name) has not reported how many entries it still has to send"
-            }
-            outcome.warning =
-                names.joined(separator: "; ") + ". After the act the centre accepts none of these entries."
+        let drains = change.verb == .retire && change.force.isEmpty
+        if drains { outcome.awaited = seats.map(\.name) }
+        let lacking = undelivered(outcome.closes, trustsPartners: false).map(\.text)
+        if !lacking.isEmpty {
+            let loss =
+                change.verb == .reseat
+                ? Self.onlyByAdoption.text : "After the act the centre accepts none of these entries."
+            let effect = drains ? "The centre still accepts these entries." : loss
+            outcome.warning = (lacking + [effect]).joined(separator: " ")
         }
         let officers = law.current.officers.list.count { $0.territory == change.territory && !$0.isDisabled }
         if change.verb == .retire, officers > 0 {
@@ -304,6 +333,17 @@ package struct OfficeOperations {
         }
     }
 
+    /// Ends the log of each node that has acknowledged the closure of its office, unless the node still delivers the
+    /// log of its partner.
+    private func endDrainedLogs() async throws {
+        let (contacts, deliveries) = (node.published.contacts, node.published.deliveries)
+        for seat in try store.seats() where contacts[seat.author]?.acknowledgesClosure(of: seat) == true {
+            guard !deliveries.values.contains(where: { $0.node == seat.name && $0.waiting > 0 }) else { continue }
+            try await acts.commit(.drained, of: seat, officer: name)
+            logger.notice("\(seat.name) has delivered its last entry, and its seat is closed")
+        }
+    }
+
     /// Disables the officers of closed bodies, and transfers the records to the successors, some with each entry, until
     /// none is left. Continues where an earlier leader stopped.
     package func handOverClosed() async throws {
@@ -311,6 +351,7 @@ package struct OfficeOperations {
         try await disableOfficers()
         // The successor must know of the succession first. Before that it registers nothing of the closed region.
         try await decideSuccessors()
+        try await endDrainedLogs()
         try await signClosures()
         for body in try store.bodies() where body.handed != nil {
             guard let closing = body.closingAct else { continue }

@@ -1,5 +1,6 @@
 import Contract
 package import Records
+import Roles
 
 extension SeatingAnswer {
     /// Largest number of moved entries that an answer lists.
@@ -24,12 +25,29 @@ extension SeatingAnswer {
 }
 
 extension SeatingAnswer {
-    /// Answer of a node whose seat an act has closed. It never gets another one.
-    package init(_ closure: SeatClosure) {
+    /// Answer of a node whose seat or office an act has closed.
+    ///
+    /// - Parameter unconfirmed: entries of its log that the centre has not confirmed to it.
+    package init(_ closure: SeatClosure, unconfirmed: UInt64) {
         switch closure {
         case .body(let territory, let act, let successor):
-            self.init(state: "closed", sentence: "\(territory) was closed by \(act).")
+            let order = act.dropLast(closure.ending?.rawValue.count ?? 0)
+            self.init(state: "closed", sentence: "\(territory) was closed by \(String(order)).")
             next = "Stop the node." + (successor.isEmpty ? "" : " \(successor) holds its records.")
+            if closure.ending == nil, unconfirmed > 0 {
+                state = "closing"
+                self.next = """
+                    Keep the node running, or carry a bundle to the centre: `esep bundle export`. If the centre \
+                    refuses the connection, repeat `esep territory retire` there.
+                    """
+            } else if closure.ending == nil {
+                self.next = """
+                    Stop the node when `esep territory list` at the centre shows it as closed. Without a connection, \
+                    carry one more bundle there.
+                    """
+            } else if closure.ending == .abandoned, unconfirmed > 0 {
+                self.next = "An order has abandoned these entries. Register their cards again at another office."
+            }
         case .node(let territory, let act):
             self.init(state: "closed", sentence: "\(territory) goes on with another node by \(act).")
             next = """
@@ -37,6 +55,40 @@ extension SeatingAnswer {
                 `esep node adopt DIR` there.
                 """
         }
+        guard unconfirmed > 0, closure.ending != .drained else { return }
+        self.sentence += " The centre has not confirmed \(unconfirmed) entries of this node."
+        if state == "closing" { waiting = unconfirmed } else { missing = unconfirmed }
+    }
+
+    /// The centre's answer about a node of a closed office; nil if nothing is outstanding.
+    init?(closing seat: CentreSeat, backlog: UInt64?) {
+        let known = backlog ?? seat.told - min(seat.told, seat.frontier)
+        if seat.isClosing {
+            self.init(
+                state: "closing",
+                sentence: """
+                    \(seat.territory) is being closed, and the centre accepts the log of \(seat.name) until the node \
+                    has acknowledged that. National results name the office as a gap.
+                    """)
+            waiting = known
+            self.next = """
+                Let the node connect, or exchange bundles with it. If it is lost for good, repeat \
+                `esep territory retire` with --force-unsafe.
+                """
+        } else if SeatClosure(seat.closed)?.ending == .abandoned {
+            self.init(state: "closed", sentence: "An order has abandoned the undelivered entries of \(seat.name).")
+            missing = known
+            self.next = "Register their cards again at another office."
+            if known > 0 { self.sentence += " The centre has not confirmed \(known) entries of this node." }
+            return
+        } else if seat.officeClosure != nil, known > 0, SeatClosure(seat.closed)?.ending != .drained {
+            self.init(state: "closed", sentence: "The log of \(seat.name) was closed before its end.")
+            missing = known
+            if seat.isCutOff { self.next = "To accept its entries again, repeat `esep territory retire`." }
+        } else {
+            return nil
+        }
+        if known > 0 { self.sentence += " \(seat.name) still has to send \(known) entries." }
     }
 }
 

@@ -34,6 +34,7 @@ package struct TerritoryOverview {
             view.report = report(of: seat, now: now)
             if view.state == "away" { view.backlog = reports.carriedBacklog(of: seat) }
             if let delivery, delivery.waiting > 0 { view.backlog = delivery.waiting }
+            view.seating = gathering(of: seat) ?? SeatingAnswer(closing: seat, backlog: view.backlog) ?? view.seating
             views.append(view)
         }
         return views
@@ -63,14 +64,17 @@ package struct TerritoryOverview {
             frontier: seat.frontier, backlog: nil, lastContactSeconds: heard > 0 ? (now - min(now, heard)) / 1_000 : nil
         )
         view.seat = UInt64(seat.seat)
+        view.isClosing = seat.isClosing
         view.refusal = node.refusedLogs.reason(for: seat, contact)
         if !seat.closed.isEmpty {
             view.state = "closed"
+            if SeatClosure(seat.closed)?.ending == .drained { view.backlog = 0 }
         } else if let leader = published.standing, leader.role != .leader, leader.leader != nil {
             guard let saved, saved.heard + Self.copyMilliseconds > now else { return view }
             (view.state, view.backlog, view.stalledSeconds) = (saved.state, saved.backlog, saved.stalledSeconds)
         } else if let contact {
-            let isFenced = contact.refusal.map { $0.code.isAboutLog && $0.code != .badBatch } ?? false
+            let isFenced =
+                contact.refusal.map { $0.code.isAboutLog && ![.badBatch, .retired].contains($0.code) } ?? false
             view.state = isFenced ? "fenced" : contact.isConnected ? "connected" : "away"
             view.backlog = contact.backlog(at: seat.frontier)
             if now < contact.heardMilliseconds + BacklogWatch.patienceMilliseconds {
@@ -115,6 +119,32 @@ package struct TerritoryOverview {
             return try NodeError.translated(node.releaseWarning(of: seat, report: report))
         }
         return warnings.compactMap(\.self)
+    }
+
+    /// Returns a warning for each node that has called after an operator replaced it. The centre refuses its hello, and
+    /// so does not learn its backlog.
+    func replacedNodeWarnings() throws(NodeError) -> [String] {
+        let (contacts, now) = (node.published.contacts, SystemClock.wallMilliseconds)
+        let all = try NodeError.translated(store.seats())
+        var warnings: [String] = []
+        for seat in all {
+            guard let contact = contacts[seat.author], contact.refusal != nil,
+                now < contact.heardMilliseconds + Self.fencedMilliseconds
+            else { continue }
+            if let successor = all.first(where: { $0.author == seat.successor }), seat.closed.isEmpty {
+                // A restored node gets one refusal, too. It then moves its entries to the new seat by itself.
+                let stored = try NodeError.translated(store.seating.report(of: successor, limit: 0))
+                guard stored?.cause == .rebuilt else { continue }
+            } else {
+                guard SeatClosure(seat.closed)?.isOfOffice == false else { continue }
+            }
+            let warning: Sentence = """
+                The replaced node \(seat.name) has called, and can have entries that the centre lacks. Stop it, bring \
+                its directory to the new node, and run `esep node adopt DIR` there.
+                """
+            warnings.append(warning.text)
+        }
+        return warnings
     }
 
     /// Returns the names of a territory's nodes that no other node has replaced, the oldest first.

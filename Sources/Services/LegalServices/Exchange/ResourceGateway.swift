@@ -41,7 +41,7 @@ package struct ResourceGateway {
     ///
     /// - Parameter person: nil if the person has not passed the verification. No resource is then called.
     func complete(
-        _ answer: inout ReleaseAnswer, _ request: Request, about person: JSONValue?, _ language: Language,
+        _ answer: inout ReleaseDraft, _ request: Request, about person: JSONValue?, _ language: Language,
         _ caller: Caller
     ) async throws(NodeError) {
         var (parts, targets): ([ResourcePart], [ResourceConnection]) = ([], [])
@@ -67,11 +67,10 @@ package struct ResourceGateway {
             let words = [part.code, part.status, part.failure?.text.code, part.digest]
             try await audit("resource.result", words.compactMap(\.self), request, caller)
         }
-        var lines = [answer.text] + parts.flatMap { $0.lines(in: language) }
-        if let person, person["iin"] == nil { lines.append(Self.byName[language]) }
+        answer.lines += parts.flatMap { $0.lines(in: language) }
+        if let person, person["iin"] == nil { answer.lines.append(Self.byName[language]) }
         // The audit log has a plain hash of this text. Without a random part, it would confirm a guess of the data.
-        lines.append("\(Self.responseID[language]): \(Hex.encode(SystemRandom.bytes(16)))")
-        answer.text = lines.filter { !$0.isEmpty }.joined(separator: "\n")
+        answer.lines.append("\(Self.responseID[language]): \(Hex.encode(SystemRandom.bytes(16)))")
         guard case .object(var members) = answer.content else { return }
         if parts.contains(where: { $0.failure != nil }), answer.content["incomplete"] == nil {
             members.append(.init("incomplete", .bool(true)))

@@ -99,7 +99,7 @@ struct ResourcePart {
 
     /// Each foreign value is one quoted line, so it cannot pose as a part of the paper or as another resource.
     func lines(in language: Language) -> [String] {
-        let title = Self.oneLine("\(Self.resource[language]) \(code)" + (name.isEmpty ? "" : " (\(name))"))
+        let title = "\(Self.resource[language]) \(code)" + (name.isEmpty ? "" : " (\(name))")
         switch outcome {
         case .failure(let failure):
             return [
@@ -111,17 +111,11 @@ struct ResourcePart {
             for (place, record) in records.enumerated() {
                 for member in record {
                     let value = if case .string(let text) = member.value { text } else { member.value.line }
-                    lines.append("> \(place + 1). " + Self.oneLine("\(member.name): \(value)"))
+                    lines.append(OfficialPaper.quoted("\(place + 1). \(member.name): \(value)"))
                 }
             }
             return lines
         }
-    }
-
-    private static func oneLine(_ text: String) -> String {
-        let unprintable: [Unicode.GeneralCategory] = [.control, .format, .lineSeparator, .paragraphSeparator]
-        let scalars = text.unicodeScalars.map { unprintable.contains($0.properties.generalCategory) ? " " : $0 }
-        return String(String.UnicodeScalarView(scalars))
     }
 
     private static let resource = Labels(en: "Resource", kk: "Ресурс", ru: "Ресурс")

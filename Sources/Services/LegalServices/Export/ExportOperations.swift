@@ -34,16 +34,34 @@ package struct ExportOperations {
         _ = try await records.acts.confirmedReadIndex(.cards)
         try records.acts.requireLostActsRestored()
         try requireApproval(of: call.caller)
+        if call.query["complete"] == "true" { try requireNoRestriction() }
+        let derivation = try await DerivationGuard(records.store)
         let after = call.query["after"]
         var writer = try ExportWriter(records, after: after, limit: call.limit())
         try await journal.note(nil, isFirstPage: after == nil, call.caller, at: SystemClock.wallMilliseconds)
-        return try await writer.page(reports)
+        let page = try await writer.page(reports)
+        try derivation.requireUnchanged()
+        return page
+    }
+
+    /// Number of restriction cases that a refusal names.
+    private static let namedCases = 20
+
+    private func requireNoRestriction() throws(NodeError) {
+        let blocked = records.law.current.personal.blocked
+        guard !blocked.isEmpty else { return }
+        let named = blocked.prefix(Self.namedCases).map { String($0.number) }.joined(separator: ", ")
+        let cases = blocked.count > Self.namedCases ? named + ", …" : named
+        throw NodeError(
+            .refused, "The export is refused, because these restriction cases hide values: \(cases).",
+            remedy: "Decide these cases first, or accept the loss with --without-restricted.", field: "complete")
     }
 
     /// A caller without a login passes the access gate only on the socket, and only while sign-in is optional.
     private func requireApproval(of caller: Caller) throws(NodeError) {
         let (law, today) = (records.law.current, SystemClock.today)
-        guard caller.login != nil, law.officers.hasHadTwoOfficers(role: OfficerRole.supervisor.rawValue, until: today),
+        let hasHadTwo = law.officers.hasHadTwoOfficers(role: OfficerRole.supervisor.rawValue, until: today)
+        guard caller.login != nil, hasHadTwo || !law.officers.isInSetup,
             !law.approvals.approvals.values.contains(where: { Self.permits($0, caller.officer, on: today) })
         else { return }
         throw NodeError(

@@ -32,6 +32,12 @@ struct EntrySubstances {
         guard entry.state != AccountEntry.cancelledState, let type = queries.store.accounts.type(of: entry),
             !type.shown.isEmpty || !type.sums.isEmpty
         else { return nil }
+        let (cards, own) = try cards(behind: entry)
+        return EntrySubstance(of: type, cards: cards, record: own, isEnded: entry.isEnded)
+    }
+
+    /// Returns the readable cards in the order of the history, and the record to which the entry belongs.
+    private func cards(behind entry: AccountEntry) throws(NodeError) -> (cards: [EntrySubstance.Card], own: Serial?) {
         var cards: [EntrySubstance.Card] = []
         func add(_ stored: StoredRecord?) {
             guard let stored, !cards.contains(where: { $0.number == stored.confirmed }),
@@ -63,7 +69,7 @@ struct EntrySubstances {
                     try records.find(ConfirmedNumber(number).text)
                 })
         }
-        return EntrySubstance(of: type, cards: cards, record: own, isEnded: entry.isEnded)
+        return (cards, own)
     }
 
     /// Returns what an entry is about; nil if nothing of it can be shown.
@@ -87,18 +93,38 @@ struct EntrySubstances {
     }
 
     /// Returns what an entry is about in the words of a paper; empty if nothing of it can be shown.
-    func words(about entry: AccountEntry, in language: Language) throws(NodeError) -> String {
+    ///
+    /// - Parameter omitted: values that the reader may not see, such as the article of an expired offence.
+    func words(
+        about entry: AccountEntry, without omitted: Set<Value> = [], in language: Language
+    ) throws(NodeError) -> String {
         guard let substance = try substance(of: entry) else { return "" }
         let catalogue = queries.law.catalogue
         var texts: [String] = []
+        let noticeKind = catalogue.convictionTerms(on: SystemClock.today).noticeKind
         for fact in substance.facts {
+            var currency: String?
             for shown in fact.fields {
                 let found = catalogue.find(on: SystemClock.today) { edition in
                     edition.kind(fact.kind)?.field(shown.number).map { (edition, $0) }
                 }
                 guard let (edition, field) = found else { continue }
-                let values = shown.values.map { edition.paperWords(for: $0, of: field, on: Values([]), in: language) }
-                texts.append("\(field.labels[language]): \(values.joined(separator: ", "))")
+                let values = shown.values.filter { !omitted.contains($0) }.map {
+                    edition.paperWords(for: $0, of: field, on: Values([]), in: language)
+                }
+                if values.isEmpty { continue }
+                let (label, text) = (field.labels[language], values.joined(separator: ", "))
+                if field.path == currency, let amount = texts.popLast() {
+                    texts.append("\(amount) \(text)")
+                } else if field.path.hasSuffix(".amount") {
+                    currency = field.path.replacing(".amount", with: ".currency")
+                    texts.append("\(label.prefix { $0 != ":" }): \(text)")
+                } else if fact.kind == noticeKind, field.path == "event" {
+                    let card = try cards(behind: entry).cards.first { $0.number == fact.number }
+                    texts.append(text + (card?.words(at: "date", in: language).map { ": " + $0.value } ?? ""))
+                } else {
+                    texts.append("\(label): \(text)")
+                }
             }
         }
         for sum in substance.sums {
@@ -109,9 +135,69 @@ struct EntrySubstances {
         return texts.joined(separator: "; ")
     }
 
+    /// Returns the items that identify a decided criminal case on a paper, and its additional penalties. Any other
+    /// entry has none, so a paper reveals nothing more about an open case.
+    func particulars(
+        of entry: AccountEntry, class entryClass: EntryClass, in language: Language
+    ) throws(NodeError) -> (items: [String], hasVerdict: Bool) {
+        guard [.convictionInForce, .endedConviction, .notCleared, .insane, .foreignConviction].contains(entryClass)
+        else { return ([], false) }
+        let (cards, terms) = (
+            try cards(behind: entry).cards, queries.law.catalogue.convictionTerms(on: SystemClock.today)
+        )
+        /// Takes each item from the last card that states it. An outdated value does not replace a held one.
+        func items(_ paths: [String], _ cards: [EntrySubstance.Card]) -> [String] {
+            paths.compactMap { path in cards.last { $0.states(path) }?.item(at: path, in: language) }
+        }
+        if entryClass == .foreignConviction {
+            return (items(["foreign_case_no", "event_date", "served"], cards), false)
+        }
+        let shown = queries.store.accounts.type(of: entry)?.shown.flatMap(\.fields) ?? []
+        let number = shown.contains { $0.path == "case_no" } ? [] : items(["case_no"], cards)
+        let acts = cards.filter { $0.kind == terms.verdictKind }
+        guard let last = acts.last else {
+            let reported = ["court", "date", "articles", "months", "penalties"].map { "conviction." + $0 }
+            return (number + items(reported, cards), false)
+        }
+        let court = last.item(at: "court_name", in: language) ?? last.item(at: "court.code", in: language)
+        let verdict = [court].compactMap(\.self) + items(["court.act_date", "court.in_force"], [last])
+        // An act with another outcome has set the earlier penalties aside.
+        let valid = Array(acts.reversed().prefix { $0.value(at: "outcome") == last.value(at: "outcome") }.reversed())
+        let banning = valid.last { $0.states("deprivation.kind") || $0.value(at: "deprivation.lifted") == .flag(true) }
+        let ban = items(
+            ["kind", "post", "months", "for_life"].map { "deprivation." + $0 }, [banning].compactMap(\.self))
+        let penalties =
+            (ban.count > 1 ? ["\(ban[0]) (\(ban.dropFirst().joined(separator: ", ")))"] : ban)
+            + items(["confiscation"], valid) + items(["additional_penalties"], [last])
+        return (penalties + number + verdict, true)
+    }
+
     private static let due = Labels(en: "due", kk: "берешек", ru: "причитается")
     private static let paid = Labels(en: "paid", kk: "төленді", ru: "уплачено")
     private static let left = Labels(en: "left", kk: "қалды", ru: "осталось")
 
     private static func text(_ amount: Int64) -> String { Decimals.text(unscaled: amount, scale: 2) }
+}
+
+extension EntrySubstance.Card {
+    private func field(_ path: String) -> Field? { context.edition.kind(kind)?.field(path: path) }
+
+    fileprivate func value(at path: String) -> Value? { field(path).flatMap { values.first($0.number) } }
+
+    fileprivate func states(_ path: String) -> Bool {
+        value(at: path) != nil || field(path).map { held.contains($0.number) } == true
+    }
+
+    /// Returns nil for a missing or held value.
+    fileprivate func words(at path: String, in language: Language) -> (label: String, value: String)? {
+        guard let field = field(path), !held.contains(field.number), let value = value(at: path) else { return nil }
+        return (field.labels[language], context.edition.paperWords(for: value, of: field, on: values, in: language))
+    }
+
+    /// Returns the label and the value. A flag is only named, and only if it is set.
+    fileprivate func item(at path: String, in language: Language) -> String? {
+        guard let (label, text) = words(at: path, in: language) else { return nil }
+        guard case .flag(let isSet)? = value(at: path) else { return "\(label): \(text)" }
+        return isSet ? label : nil
+    }
 }

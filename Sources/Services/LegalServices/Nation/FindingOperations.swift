@@ -31,6 +31,7 @@ package struct FindingOperations {
 
     package func add(to handlers: inout Handlers) {
         HeldOperations(cards: cards).add(to: &handlers)
+        StandingOperations(cards: cards).add(to: &handlers)
         handlers[.listFindings] = list
         handlers[.listReconciliation] = list
         handlers[.listPunctuality] = punctuality

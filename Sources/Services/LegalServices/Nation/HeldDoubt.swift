@@ -3,6 +3,7 @@ import Contract
 import Law
 import NodeBase
 import Records
+import StoreBase
 
 /// The values of a card on which one hold rests, also after its confirmation.
 struct HeldDoubt {
@@ -40,7 +41,8 @@ struct HeldDoubt {
 
     /// True if two cards disagree. Only their papers show which is right, so no decision covers many such cards.
     var isContradiction: Bool {
-        tests.contains { test in
+        if hold?.code == HeldCancellation.code { return true }
+        return tests.contains { test in
             guard case .found(let search) = test.probe, test.holds != .nothing else { return false }
             return !search.differing.isEmpty || test.holds == .reference && search.evidence == nil
         }

@@ -7,6 +7,7 @@ import Records
 import Replication
 import Roles
 import Storage
+import StoreBase
 
 /// Confirms held cards, and takes confirmations back.
 struct HeldOperations {
@@ -29,18 +30,41 @@ struct HeldOperations {
     private func confirm(_ request: HeldConfirmRequest, _ caller: Caller) async throws(NodeError) -> HeldConfirmAnswer {
         let position = try await acts.confirmedReadIndex(.cards)
         let (stored, caller) = try await record(request.number, basis: request.basis, caller)
+        if let answer = repeatedCancellation(request, of: stored, at: position) { return answer }
         let hold = try hold(meantBy: request, of: stored)
-        let seen = try seen(in: request, hasCorrections: stored.documents.count > 1, of: hold, at: position)
+        let isCancellation = hold.finding.code == HeldCancellation.code
+        let hasCorrections =
+            isCancellation ? stored.documents.contains(where: \.entry.changesValues) : stored.documents.count > 1
+        let seen = try seen(in: request, hasCorrections: hasCorrections, of: hold, at: position)
         let doubt = try doubt(of: hold)
         let matching = try request.allLike ? all(like: hold, doubt, through: seen) : hold.isConfirmed ? [] : [hold]
         var chosen = Array(matching.prefix(HeldConfirmRequest.cardsMost))
         let remaining = matching.count - chosen.count
-        if !request.isDryRun { chosen = try await commit(chosen, seen: seen, isAlone: !request.allLike, caller) }
+        if !request.isDryRun, isCancellation {
+            try await cards.confirmCancellation(of: ConfirmedNumber(hold.number).text, at: seen, caller)
+        } else if !request.isDryRun {
+            chosen = try await commit(chosen, seen: seen, isAlone: !request.allLike, caller)
+        }
         var answer = HeldConfirmAnswer(
             code: hold.finding.code, field: hold.finding.path, kind: hold.kind, body: hold.sender, seen: String(seen),
             numbers: chosen.map { ConfirmedNumber($0.number).text })
         (answer.searches, answer.remaining) = (UInt64(chosen.count(where: \.isSearch)), UInt64(remaining))
         (answer.values, answer.isDone) = (doubt.clearCodes, !request.isDryRun)
+        return answer
+    }
+
+    /// Returns the answer to a request whose cancellation is in force already. That leaves no row of a hold.
+    private func repeatedCancellation(
+        _ request: HeldConfirmRequest, of stored: StoredRecord, at position: UInt64
+    ) -> HeldConfirmAnswer? {
+        guard request.code?.uppercased() ?? HeldCancellation.code == HeldCancellation.code,
+            !stored.documents.cancellationRequests.isEmpty, let record = cards.queries.read(stored),
+            record.merged.isCancelled
+        else { return nil }
+        var answer = HeldConfirmAnswer(
+            code: HeldCancellation.code, field: record.kind.field(role: .act)?.path ?? "", kind: record.kind.code,
+            body: record.documents[0].entry.sender, seen: String(position), numbers: [])
+        answer.isDone = !request.isDryRun
         return answer
     }
 
@@ -218,7 +242,7 @@ struct HeldOperations {
 }
 
 extension NodeError {
-    fileprivate static func notHeld(_ number: String) -> NodeError {
+    static func notHeld(_ number: String) -> NodeError {
         NodeError(
             .conflict, "Card \(number) is not held. Nothing was changed.",
             remedy: "A correction or a cancellation may have released it. See `esep held list`.", field: "number")

@@ -108,8 +108,13 @@ extension PersonOperations {
         var side = ConflictAnswer.Side(subject: String(subject.number), name: "")
         side.blocks = try blocks(of: person.members)
         let isBlocked = !side.blocks.isEmpty
-        side.accounts = person.accounts.filter { isBlocked ? $0.isOpenSearch : !$0.isEnded(on: day) }
-            .map { view($0, on: day) }
+        let open = person.accounts.filter { isBlocked ? $0.isOpenSearch : !$0.isEnded(on: day) }
+        let standings = try standings.answers(for: open, on: day)
+        side.accounts = open.map { account in
+            var answer = view(account, on: day)
+            answer.standing = standings[account.number]
+            return answer
+        }
         guard !isBlocked else { return side }
         let cards = try NodeError.translated(
             store.subjects.cards(of: subject, isAlone: isAlone, limit: Self.shownCards))

@@ -73,9 +73,13 @@ extension PersonOperations {
         let terms = "type \(filter.type ?? "any"), state \(filter.state ?? "any")"
         try await acts.journal("account.list", subjects, at: position, terms: terms, caller)
         let day = try NodeError.translated(store.day())
+        let cards = OpenedCards()
+        let standings = try cards.use { () throws(NodeError) in
+            try self.standings.answers(for: found.rows.map(\.account), on: day)
+        }
         let entries = try found.rows.map { row throws(NodeError) in
             let read = try SkippedRecords.skipping(row.account.number.text) { () throws(NodeError) in
-                try view(row.account, entry: try entry(of: row.account), on: day)
+                try cards.use { () throws(NodeError) in try view(row.account, entry: entry(of: row.account), on: day) }
             }
             // Number and state need no card, so the register keeps the entry of a damaged one.
             var answer =
@@ -84,6 +88,7 @@ extension PersonOperations {
                     type: row.account.scope.type, number: row.account.number.text,
                     state: store.accounts.state(of: row.account, on: day), subject: "", basis: [], history: [],
                     isConflict: row.account.isConflict)
+            answer.standing = standings[row.account.number]
             answer.derivedPercent = percent
             answer.unreadRecords = try unreadRecords() ?? (read == nil ? 1 : nil)
             if hasDetails { (answer.territory, answer.opened) = (row.territory, row.account.opened.text) }
@@ -128,6 +133,10 @@ extension PersonOperations {
         let terms = "type \(filter.type ?? "any"), changed by new rules"
         let subjects = Set(found.rows.flatMap(\.subjects)).sorted()
         try await acts.journal("account.list", subjects, at: position, terms: terms, call.caller)
+        let present = found.rows.compactMap { row -> StoredAccount? in
+            if case .entry(let change) = row { change.present } else { nil }
+        }
+        let standings = try standings.answers(for: present, on: day)
         var entries: [AccountAnswer] = []
         for row in found.rows {
             switch row {
@@ -135,6 +144,7 @@ extension PersonOperations {
                 guard let shown = change.shown else { continue }
                 var answer = try view(shown, entry: nil, on: day)
                 (answer.state, answer.formerState) = (state(change.present), state(change.former))
+                answer.standing = change.present.flatMap { standings[$0.number] }
                 entries.append(answer)
             case .person(let move):
                 let name = try NodeError.translated(store.subjects.subject(move.present)).identities.nameAndNumber

@@ -218,8 +218,13 @@ package struct PersonOperations: Sendable {
         func entries(
             _ accounts: [StoredAccount], _ blocks: [RestrictionAnswer], areSearchesOnly: Bool
         ) throws(NodeError) -> [SubjectAnswer.Account] {
-            try accounts.filter { !areSearchesOnly || showsSearches && $0.isOpenSearch }.map { one throws(NodeError) in
-                try described(one, try entry(of: one), of: asked, blocks: blocks, showsSearch: showsSearches, on: day)
+            let shown = accounts.filter { !areSearchesOnly || showsSearches && $0.isOpenSearch }
+            let standings = try standings.answers(for: shown, on: day)
+            return try shown.map { one throws(NodeError) in
+                var answer = try described(
+                    one, try entry(of: one), of: asked, blocks: blocks, showsSearch: showsSearches, on: day)
+                answer.standing = standings[one.number]
+                return answer
             }
         }
         answer.accounts = try entries(subject.accounts, blocks, areSearchesOnly: isBlocked)
@@ -307,7 +312,11 @@ package struct PersonOperations: Sendable {
             return AccountAnswer(type: type, number: number, blockedBy: blocks)
         }
         let day = try NodeError.translating { () throws(StorageError) in try store.day() }
-        var answer = try view(account, entry: entry, on: day)
+        var answer = try OpenedCards().use { () throws(NodeError) in
+            var answer = try view(account, entry: entry, on: day)
+            answer.standing = try standings.answers(for: [account], on: day)[account.number]
+            return answer
+        }
         answer.blocks = blocks
         if blocks.isEmpty { (answer.tie, answer.tiedTo) = try tieToOtherCards(of: entry) }
         answer.derivedPercent = percent
@@ -382,18 +391,22 @@ package struct PersonOperations: Sendable {
     }
 
     /// Returns what an account entry is about in the words of a paper; empty if nothing of it can be shown.
-    func about(_ account: SubjectAnswer.Account, in language: Language) throws(NodeError) -> String {
+    func about(
+        _ account: SubjectAnswer.Account, without omitted: Set<Value> = [], in language: Language
+    ) throws(NodeError) -> String {
         let found = try NodeError.translating { () throws(StorageError) in
             try store.accounts.entry(type: account.type, number: account.number)
         }
         guard let entry = found else { return "" }
         // The paper is about a person with an IIN, so it must say if the cards lack the number.
         let tie = account.tie.flatMap { $0.statesNumber ? nil : WantedWords.tie($0, in: language) }
-        return [try substances.words(about: entry, in: language), tie ?? ""].filter { !$0.isEmpty }
+        return [try substances.words(about: entry, without: omitted, in: language), tie ?? ""].filter { !$0.isEmpty }
             .joined(separator: "; ")
     }
 
     var valueConflicts: ValueConflicts { RecordQueries(store: store, law: law, acts: acts).valueConflicts }
+
+    var standings: Standings { Standings(queries: RecordQueries(store: store, law: law, acts: acts)) }
 
     private var searchCards: SearchCards { SearchCards(queries: RecordQueries(store: store, law: law, acts: acts)) }
 

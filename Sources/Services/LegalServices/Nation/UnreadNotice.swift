@@ -12,7 +12,10 @@ enum UnreadNotice {
     ///
     /// - Parameter refused: territories that had a refused log before those reads.
     static func lines(_ store: CentreStore, refused: [String], in language: Language) throws(NodeError) -> [String] {
-        let logs = GapWords.refusedLogs(of: refused).map { [$0[language] + "."] } ?? []
+        let closing = try NodeError.translated(store.closingTerritories())
+        let logs = [GapWords.refusedLogs(of: refused), GapWords.closingOffices(closing)].compactMap { gap in
+            gap.map { $0[language] + "." }
+        }
         let unread = try NodeError.translated(store.unread.count()) == 0 ? [] : [words[language]]
         let loads = store.lawInForce.current.senders.openLoads
         return unread + logs + (loads.isEmpty ? [] : ["\(loading[language]): \(loads.abridged)."])

@@ -15,7 +15,7 @@ struct Addressees: Sendable {
     /// Conflicts in the cards that are not secret, by addressee.
     private(set) var conflicts: [String: [ConflictMark]] = [:]
 
-    init() {}
+    init(told: [String] = [], withheld: [String] = []) { (self.told, self.withheld) = (told, withheld) }
 
     /// - Parameter isTold: returns true if the person of a subject may learn of the matter.
     init(

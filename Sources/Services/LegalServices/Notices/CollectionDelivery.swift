@@ -1,3 +1,4 @@
+import Admin
 package import CentreState
 import Contract
 package import Law
@@ -93,6 +94,7 @@ package struct CollectionDelivery {
         }
         handlers[.changeCollections] = { call throws(NodeError) in
             let request: CollectionRequest = try call.request()
+            if request.verb == Verb.take.rawValue { _ = try await DerivationGuard(store) }
             let copies = try await access.runAlone { () async throws(NodeError) in
                 try await change(request, call.caller)
             }

@@ -42,7 +42,7 @@ extension Outbox {
         var draft = Draft(
             kind: matter.state.rawValue, day: matter.day, subjects: Set(lines.flatMap(\.subjects)).sorted())
         let persons =
-            try matter.state == .destroyed ? destroyed.addressees(of: matter.number) : Addressees(of: lines, queries)
+            try matter.state == .destroyed ? addressees(ofDestruction: matter.number) : Addressees(of: lines, queries)
         guard !draft.subjects.isEmpty || !persons.all.isEmpty else { return nil }
         // The journal would lead from the matter to the subjects that stand in the destroyed records.
         if matter.state == .destroyed { draft.subjects = [] } else { draft.conflicts = persons.conflicts }
@@ -110,7 +110,7 @@ extension Outbox {
         guard let text = notices?.code(draft.kind.uppercased())?.labels else { return nil }
         var papers: [OutboxAnswer.Paper] = []
         for part in try questions.parts(of: list) {
-            write(text, to: [part.addressee], in: &draft) { _ in ["questions": part.text] }
+            write(text, to: [part.addressee], in: &draft, lists: ["questions": part.lines]) { _ in [:] }
             papers += draft.papers
         }
         draft.papers = papers
@@ -119,23 +119,27 @@ extension Outbox {
 
     /// Adds a paper for each addressee.
     ///
-    /// - Parameter values: returns what stands for the names in braces.
+    /// - Parameters:
+    ///   - lists: values of several lines.
+    ///   - values: returns what stands for the other names in braces.
     func write(
         _ text: Labels, titled title: Labels = Outbox.notice, to addressees: [String], in draft: inout Draft,
-        values: (Language) -> [String: String]
+        lists: [String: [String]] = [:], values: (Language) -> [String: String]
     ) {
         let (day, law, conflicts) = (draft.day, queries.law.current, draft.conflicts)
         draft.papers = addressees.map { addressee in
             let papers = Draft.languages.map { language in
                 let named = values(language)
-                let content = LetterText.filled(text[language]) { $0 == "date" ? day.words : named[$0] ?? "" }
+                let content = LetterText.lines(text[language]) {
+                    lists[$0] ?? [$0 == "date" ? day.words : named[$0] ?? ""]
+                }
                 let name = PaperNames(law).sender(addressee, in: law.catalogue.edition(on: day), language)
                 let head = OfficialPaper.head(
                     number: named["act"] ?? named["number"] ?? "", day: day, from: "", to: name, in: language)
                 let notice = conflicts[addressee]?.notice(in: language) ?? []
-                return OfficialPaper(title: title[language], lines: head + notice + [content]).text(in: language)
+                return OfficialPaper(title: title[language], lines: head + notice + content).text(in: language)
             }
-            return OutboxAnswer.Paper(to: addressee, text: papers.joined(separator: "\n"))
+            return OutboxAnswer.Paper(to: OfficialPaper.escaped(addressee), text: papers.joined(separator: "\n"))
         }
     }
 
@@ -166,9 +170,9 @@ extension Outbox {
         let officer = queries.law.current.officers.officer(of: record)
         let conflicts = try queries.valueConflicts.marks(numbers: [opening, record].compactMap(\.confirmed))
         let texts = Draft.languages.compactMap { language in
-            let paper = letter.paper(
-                in: language, on: state.last.accepted, from: officer?.body ?? "", signedBy: officer?.nameWithPost ?? "")
-            return paper.map { (conflicts.notice(in: language) + [$0]).joined(separator: "\n\n") }
+            letter.paper(
+                in: language, on: state.last.accepted, from: officer?.body ?? "", signedBy: officer?.nameWithPost ?? "",
+                warnings: conflicts.notice(in: language))
         }
         guard !texts.isEmpty else { return nil }
         var draft = Draft(kind: proceeding.code, day: state.last.accepted, until: state.until, subjects: [])

@@ -10,26 +10,24 @@ import TerritoryShard
 
 /// Messages of the centre to persons and bodies outside: notices about blocked data, and letters of proceedings.
 ///
-/// They follow from acts and cards, so nothing of them is stored. The journal says which have left, and how their
-/// delivery was proven.
+/// They follow from acts and cards, so only `DestroyedAddressees` are stored. The journal says which have left, and how
+/// their delivery was proven.
 package struct Outbox {
     let cards: any ProceedingStore
     let queries: RecordQueries
     /// Lets one caller after another take messages, so that nobody gets a message twice.
     let access: SerialAccess
-    let destroyed: DestroyedAddressees
     let history: OutboxHistory
     /// Returns the present day. The handlers are made once, and a node runs for months.
     var clock: @Sendable () -> Day = { SystemClock.today }
 
     package init(
-        cards: any ProceedingStore, queries: RecordQueries, access: SerialAccess, destroyed: DestroyedAddressees,
+        cards: any ProceedingStore, queries: RecordQueries, access: SerialAccess,
         history: OutboxHistory, clock: @escaping @Sendable () -> Day = { SystemClock.today }
     ) {
         self.cards = cards
         self.queries = queries
         self.access = access
-        self.destroyed = destroyed
         self.history = history
         self.clock = clock
     }
@@ -37,6 +35,11 @@ package struct Outbox {
     var today: Day { clock() }
     var store: CentreStore { queries.store }
     private var acts: CentreActs { queries.acts }
+
+    /// Returns the addressees of the notice about a destruction; nobody if they are not known.
+    func addressees(ofDestruction matter: UInt32) throws(NodeError) -> Addressees {
+        try DestroyedAddressees(queries: queries).addressees(in: history.addressees(of: matter))
+    }
 
     enum Verb: String, CaseIterable {
         case take, confirm, release
@@ -110,10 +113,12 @@ package struct Outbox {
             let named = try messages(causes, atMost: ids.count, noted) { ids.contains($0) }
             try requireNameless(caller.basis, named, causes.filter { ids.contains($0.id) }.map(\.cause))
             if verb == .confirm { try requireTaken(ids, named, noted) }
-            try await acts.journal(verb.action, [], at: position, terms: ids.joined(separator: " "), caller)
+            // A confirmed message cannot be confirmed again, so a failure after it would leave the key for ever.
             for case (let id, .matter(let matter)) in causes where verb == .confirm && ids.contains(id) {
-                destroyed.forget(matter.number)
+                guard !history.addressees(of: matter.number).isEmpty else { continue }
+                try await DestroyedAddressees(queries: queries).forget(matter.number, caller)
             }
+            try await acts.journal(verb.action, [], at: position, terms: ids.joined(separator: " "), caller)
             return OutboxAnswer(messages: [])
         }
         let found = try messages(causes, atMost: Limits.outboxMessages, noted, withWithheld: false) { id in
@@ -138,7 +143,7 @@ package struct Outbox {
     private func requireNameless(_ basis: String, _ found: [Found], _ causes: [Cause]) throws(NodeError) {
         var persons = try NodeError.translated(store.subjects.identities(of: Set(found.flatMap(\.subjects))))
         for case .matter(let matter) in causes {
-            persons += destroyed.addressees(of: matter.number).all.map { addressee in
+            persons += try addressees(ofDestruction: matter.number).all.map { addressee in
                 let surname = addressee.prefix { $0 != " " && $0 != "," }
                 var person = PartyIdentity(slot: 0, isEntity: false)
                 person.name = PartyIdentity.Name(surname: String(surname), name: "", patronymic: "")
@@ -261,7 +266,7 @@ package struct Outbox {
         let matters = law.personal.list.filter { matter in
             // Nobody knows the addressee any more, but the notice of the block has announced the destruction.
             let isAnnounced =
-                matter.state == .destroyed && destroyed.addressees(of: matter.number).all.isEmpty
+                matter.state == .destroyed && history.addressees(of: matter.number).isEmpty
                 && taken.contains(Self.id(matter, .blocked)) && !taken.contains(Self.id(matter, .destroyed))
             return matter.day >= first && !isAnnounced
         }

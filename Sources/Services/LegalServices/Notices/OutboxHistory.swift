@@ -15,6 +15,8 @@ package final class OutboxHistory: Sendable {
         var last: EntryIndex = 0
         /// Entries whose ids could not be decrypted. Their keys can still arrive.
         var unread: Set<LogAddress> = []
+        /// Entries with the addressees of undelivered notices, by matter.
+        var addressees: [UInt32: [LogAddress]] = [:]
     }
 
     private struct Cards {
@@ -45,8 +47,16 @@ package final class OutboxHistory: Sendable {
         }
     }
 
+    /// Returns the entries that keep the addressees of a matter, as of the last call of `noted`.
+    func addressees(of matter: UInt32) -> [LogAddress] { entries.withLock { $0.addressees[matter] ?? [] } }
+
     private static func add(_ row: CentreAuditLog.Row, to state: inout Entries) {
         state.last = max(state.last, row.at.index)
+        let matter = UInt32(clamping: row.position)
+        if row.action == KeptAddressees.keeping, !row.isDestroyed {
+            state.addressees[matter, default: []].append(row.at)
+        }
+        if row.action == KeptAddressees.dropping { state.addressees[matter] = nil }
         if Outbox.note(row, in: &state.noted) { state.unread.remove(row.at) } else { state.unread.insert(row.at) }
     }
 

@@ -23,7 +23,7 @@ struct QuestionLists {
     struct Part {
         var addressee: String
         /// A line for each asker, with the numbers of the questions.
-        var text: String
+        var lines: [String]
     }
 
     let cards: any ProceedingStore
@@ -75,10 +75,10 @@ struct QuestionLists {
                 let addressee = try addressee(of: sender, overseers)
                 let name = cards.senderRegister.sender(sender)?.name ?? ""
                 let asker = name.isEmpty || name == sender ? sender : "\(name), \(sender)"
-                lines[addressee, default: []].append("\(asker): \(numbers)")
+                lines[addressee, default: []].append("\(OfficialPaper.leading(asker)): \(numbers)")
             }
         }
-        return lines.sorted { $0.key < $1.key }.map { Part(addressee: $0.key, text: $0.value.joined(separator: "\n")) }
+        return lines.sorted { $0.key < $1.key }.map { Part(addressee: $0.key, lines: $0.value) }
     }
 
     /// Returns the official who answers for a sender. A sender that no officer has registered gets the list itself.

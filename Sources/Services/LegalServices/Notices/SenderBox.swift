@@ -43,6 +43,7 @@ struct SenderBox {
         let owed = try isEnd ? owed(by: sender) : []
         var answer = BoxAnswer(letters: letters, owed: owed, next: String(next), isEnd: isEnd)
         if isEnd { answer.held = try held(of: sender) }
+        answer.applicants = try WantedApplicants(queries: outbox.queries).lines(for: sender)
         return answer
     }
 

@@ -55,6 +55,8 @@ package struct Disclosure {
         if let official = law.current.officers.officer(named: caller.officer) {
             (sheet.office, sheet.official) = (official.body, official.nameWithPost)
         }
+        let isUnofficial = law.current.isInSetup
+        if isUnofficial { sheet.notices.insert(SetupWords.unofficial[language], at: 0) }
         let text = sheet.text
         let digest = Digest.of(Array(text.utf8)).hex
         // The journal shows the purpose, so everybody who may read it can compare the digest.
@@ -63,6 +65,7 @@ package struct Disclosure {
             AccessEntry.disclosure, subject?.members ?? [], at: position, terms: Self.terms + iin, caller)
         try acts.requireLeadership(in: term)
         var answer = DisclosureAnswer(text: text, digest: digest, perhaps: try others(besides: subject))
+        answer.isUnofficial = isUnofficial
         answer.silentTerritories = freshness.filter(\.isSilent)
         return answer
     }
@@ -136,7 +139,8 @@ package struct Disclosure {
         guard own.person.identities.contains(where: { $0.iin == iin }) else { return sheet }
         sheet.notices = try persons.valueConflicts
             .marks(anchors: own.person.records.map(\.anchor), entries: own.entries.map(\.derived)).notice(in: language)
-        sheet.entries = own.entries.map { entry($0, on: day, language) }
+        let standings = try Standings(queries: queries).own(own, on: day)
+        sheet.entries = own.entries.map { entry($0, standings[$0.derived.number], on: day, language) }
         let edition = law.catalogue.edition(on: SystemClock.today)
         for record in own.records.suffix(Self.most) { add(record, to: &sheet, edition) }
         if !sheet.records.isEmpty, let name = persons.view(own.person, on: day).names.first {
@@ -156,7 +160,9 @@ package struct Disclosure {
 
     // MARK: Accounts and documents
 
-    private func entry(_ entry: OwnRecords.Entry, on day: Day, _ language: Language) -> AnswerSheet.Entry {
+    private func entry(
+        _ entry: OwnRecords.Entry, _ standing: StandingAnswer?, on day: Day, _ language: Language
+    ) -> AnswerSheet.Entry {
         let (account, type) = (StoredAccount(entry.derived), entry.type)
         let state = queries.store.accounts.state(of: account, on: day)
         func word(_ state: String) -> String {
@@ -164,9 +170,13 @@ package struct Disclosure {
                 ?? (state == AccountType.cancelledState ? Self.cancelled[language] : state)
         }
         let isEnded = account.isEnded(on: day)
+        let effect = standing.map { standing in
+            let words = standing.status == .undecided ? Self.unclear[language] : standing.words(in: language)
+            return ". \(Self.byDocuments[language]): \(words)"
+        }
         return AnswerSheet.Entry(
             number: account.number.text, type: type?.labels[language] ?? account.scope.type,
-            law: type.map { AnswerSheet.Words.law(of: $0)[language] } ?? "", state: word(state),
+            law: type.map { AnswerSheet.Words.law(of: $0)[language] } ?? "", state: word(state) + (effect ?? ""),
             opened: account.opened, until: isEnded ? nil : account.until,
             ended: isEnded ? account.ended ?? account.until : nil,
             steps: entry.moves.map { step in
@@ -186,6 +196,10 @@ package struct Disclosure {
         sheet.add(identity: record.identity(in: sheet.language))
     }
 
+    private static let byDocuments = Labels(en: "By the documents", kk: "Құжаттар бойынша", ru: "По документам")
+    private static let unclear = Labels(
+        en: "the end of the term cannot be determined", kk: "мерзімнің аяқталуын анықтау мүмкін емес",
+        ru: "окончание срока определить нельзя")
     private static let cancelled = Labels(en: "cancelled", kk: "күші жойылды", ru: "аннулировано")
 
     // MARK: Looks

@@ -21,7 +21,7 @@ package struct PersonalDataOperations {
 
     package init(
         store: CentreStore, law: LawInForce, acts: CentreActs, decisions: DecisionOperations, queries: RecordQueries,
-        cards: any DocumentService, holders: PersonalHolders, destroyed: DestroyedAddressees
+        cards: any DocumentService, holders: PersonalHolders
     ) {
         self.law = law
         scope = PersonalScope(store: store, law: law, queries: queries)
@@ -30,7 +30,7 @@ package struct PersonalDataOperations {
         matters = RestrictionOrders(
             store: store, law: law, decisions: decisions, queries: queries, scope: scope,
             corrections: PersonalCorrections(store: store, law: law, queries: queries, cards: cards, scope: scope),
-            answers: answers, destroyed: destroyed)
+            answers: answers)
         expiry = ExpiredRecords(store: store, acts: acts, scope: scope, matters: matters)
         checks = DestructionChecks(store: store, law: law, queries: queries, cards: cards, scope: scope)
     }

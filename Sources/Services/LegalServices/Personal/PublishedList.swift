@@ -10,8 +10,8 @@ package import StoreBase
 import Synchronization
 import TerritoryShard
 
-/// Public list of persons (Law 510, Art. 6(12-2)). It is computed at each request from the proceeding, the verdict and
-/// the special account, so a person leaves it as soon as one of them no longer allows the publication.
+/// Public list of persons (Law 510, Art. 6(12-2)). It is computed at each request, so a person leaves it as soon as a
+/// card or the day no longer allows the publication.
 package struct PublishedList {
     let cards: any ProceedingStore
     let store: CentreStore
@@ -35,7 +35,41 @@ package struct PublishedList {
     }
 
     package func answer(_ call: ServiceCall) async throws(NodeError) -> PublishedListAnswer {
+        _ = try call.language()
+        let (approved, next, position) = try await page(call)
+        let listed = approved.filter(\.found.wasListed)
+        try await journal(
+            Set(listed.filter(\.found.check.isPublished).flatMap(\.found.subjects)), at: position, call.caller)
+        let entries = listed.map { number, found in
+            var entry = PublishedListAnswer.Entry(
+                number: number, person: found.person, withdrawn: found.check.withdrawn?.text)
+            entry.isWaiting = found.check.isWaiting
+            return entry
+        }
+        var answer = PublishedListAnswer(entries: entries, next: next, position: position)
+        answer.isDeriving = listed.contains { $0.found.check.bars.contains { $0.reason == .deriving } }
+        return answer
+    }
+
+    /// Returns the reasons why approved persons are not named.
+    package func withheld(_ call: ServiceCall) async throws(NodeError) -> WithheldListAnswer {
         let language = try call.language()
+        let (approved, next, position) = try await page(call)
+        let withheld = approved.filter { !$0.found.check.isPublished }
+        try await journal(Set(withheld.flatMap(\.found.subjects)), at: position, call.caller)
+        let entries = withheld.map { number, found in
+            let reasons = found.check.reasons.map { bar in
+                WithheldListAnswer.Reason(
+                    reason: bar.reason.rawValue, text: bar.words[language] + "; " + bar.remedy[language])
+            }
+            return WithheldListAnswer.Entry(number: number, reasons: reasons)
+        }
+        return WithheldListAnswer(entries: entries, next: next)
+    }
+
+    private typealias Approved = (number: String, found: PublicationReading.Found)
+
+    private func page(_ call: ServiceCall) async throws(NodeError) -> ([Approved], next: String?, position: UInt64) {
         let limit = min(try call.limit(), Self.mostEntries)
         let after = try call.after()
         let position = try await acts.confirmedReadIndex()
@@ -46,16 +80,12 @@ package struct PublishedList {
             }
         }
         let page = anchors.sorted().prefix(limit)
-        var entries: [PublishedListAnswer.Entry] = []
-        var subjects: Set<SubjectNumber> = []
+        let reading = try PublicationReading(cards: cards, queries: queries, today: today)
+        var approved: [Approved] = []
         for anchor in page {
-            guard let entry = try entry(openedAt: anchor, in: language) else { continue }
-            if entry.answer.person != nil { subjects.formUnion(entry.subjects) }
-            entries.append(entry.answer)
+            if let one = try entry(openedAt: anchor, reading) { approved.append(one) }
         }
-        try await journal(subjects, at: position, call.caller)
-        return PublishedListAnswer(
-            entries: entries, next: page.count < limit ? nil : page.last.map { String($0) }, position: position)
+        return (approved, page.count < limit ? nil : page.last.map { String($0) }, position)
     }
 
     /// Number of entries on one page. Each needs several records.
@@ -75,96 +105,17 @@ package struct PublishedList {
         journaled.add(new, by: caller.officer, on: today)
     }
 
-    // MARK: One entry
-
-    private struct EntryWithSubjects {
-        var answer: PublishedListAnswer.Entry
-        var subjects: [SubjectNumber]
-    }
-
-    private func stored(_ anchor: Int64) throws(NodeError) -> ReadRecord? {
-        try NodeError.translating { () throws(StorageError) in try store.records.record(at: anchor) }
-            .flatMap(queries.read)
-    }
-
-    /// Returns nil for a proposal that was never published.
-    private func entry(openedAt anchor: Int64, in language: Language) throws(NodeError) -> EntryWithSubjects? {
-        guard let opening = try stored(anchor), let number = opening.confirmed,
-            let proceeding = opening.edition.proceeding(openedBy: opening.kind.code),
+    /// Returns nil for a proposal that officers never approved.
+    private func entry(openedAt anchor: Int64, _ reading: PublicationReading) throws(NodeError) -> Approved? {
+        guard let opening = try NodeError.translated(store.records.record(at: anchor)).flatMap(queries.read),
+            let number = opening.confirmed, let proceeding = opening.edition.proceeding(openedBy: opening.kind.code),
             let publication = proceeding.publication,
             let decision = try PublicationDecision(opening, proceeding, publication, cards)
         else { return nil }
-        var check = PublicationCheck(today: today)
-        check.note(decision)
-        let name = try cards.name(in: publication.reference, of: opening)
-        let verdict = try name.flatMap { name throws(NodeError) in try queries.card(named: name) }
-        let account = try verdict.flatMap { verdict throws(NodeError) in
-            try Self.account(behind: verdict, publication.account, in: store)
-        }
-        let hold = try verdict.map { verdict throws(NodeError) in
-            try PublicationHold(of: opening, verdict, account?.entry, publication, in: store)
-        }
-        let isEntryHeld = hold?.hidesEntry == true
-        check.note(verdict?.record, publication)
-        if !isEntryHeld { check.note(account?.entry, publication, changed: try account?.entry.flatMap(lastChange)) }
-        // The card states the name of another person, whose papers the convicted one had.
-        if let verdict, try NodeError.translated(store.subjects.isParted(verdict.anchor)) { check.withdraw(on: nil) }
-        // Acts have blocked or destroyed data of the person.
-        for restriction in verdict?.record.restrictionsOfPersons ?? [] {
-            check.withdraw(on: Day(text: restriction.date))
-        }
-        for block in try queries.blocks(of: account?.subjects ?? []) { check.withdraw(on: block.day) }
-        // Only somebody who was listed can be withdrawn.
-        let isListed = verdict.map {
-            publication.hasAdmitted($0.record, hasEntry: account?.entry != nil || isEntryHeld, today)
-        }
-        guard isListed ?? false else { return nil }
-        var entry = PublishedListAnswer.Entry(
-            number: ConfirmedNumber(number).text, person: nil, withdrawn: check.withdrawn?.text)
-        let hasConflict = verdict?.record.shownDiscrepancies.isEmpty == false
-        let isUndecided = check.isPublished ? try account?.entry?.subject.map(isDoubtful) == true : false
-        if check.isPublished, hold?.card != nil || hasConflict || isUndecided {
-            // A published name cannot be taken back.
-            entry.isWaiting = true
-        } else if check.isPublished, let verdict {
-            entry.person = PublishedPerson(record: verdict.record, publication: publication).answer(in: language)
-        }
-        return EntryWithSubjects(answer: entry, subjects: account?.subjects ?? [])
-    }
-
-    /// True if an official must decide first whether the person is the same as another one.
-    private func isDoubtful(_ subject: SubjectNumber) throws(NodeError) -> Bool {
-        try NodeError.translating { () throws(StorageError) in try !store.subjects.perhaps(subject).isEmpty }
-    }
-
-    // MARK: The special account
-
-    /// Returns the account entry that the verdict supports, and the subjects of the verdict.
-    static func account(
-        behind verdict: (anchor: Int64, record: ReadRecord), _ type: String, in store: CentreStore
-    ) throws(NodeError) -> (entry: AccountEntry?, subjects: [SubjectNumber]) {
-        try NodeError.translating { () throws(StorageError) in
-            let subjects = try store.records.subjects(of: verdict.anchor)
-            for subject in subjects {
-                for account in try store.subjects.subject(subject).accounts where account.scope.type == type {
-                    let entry = try store.accounts.entries(in: account.scope).first { $0.number == account.number }
-                    guard let entry, let number = verdict.record.confirmed, entry.basis.contains(number) else {
-                        continue
-                    }
-                    return (entry, subjects)
-                }
-            }
-            return (nil, subjects)
-        }
-    }
-
-    /// Returns the day on which the centre had the document that gave the entry its present state.
-    private func lastChange(of entry: AccountEntry) throws(NodeError) -> Day? {
-        guard let step = entry.history.last(where: \.moved) ?? entry.history.last else { return nil }
-        let stored = try NodeError.translating { () throws(StorageError) in
-            try store.records.find(ConfirmedNumber(step.basis).text)
-        }
-        return [step.day, stored?.accounted, stored.flatMap(queries.read)?.changedOn].compactMap(\.self).max()
+        var found = reading.person(proposedBy: opening, publication)
+        found.check.approvedOn = decision.approvedOn
+        if let ended = decision.ended { found.check.bar(.withdrawn, on: ended) }
+        return (ConfirmedNumber(number).text, found)
     }
 }
 

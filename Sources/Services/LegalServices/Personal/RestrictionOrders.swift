@@ -18,7 +18,6 @@ package struct RestrictionOrders {
     let scope: PersonalScope
     let corrections: PersonalCorrections
     let answers: RestrictionViews
-    let destroyed: DestroyedAddressees
 
     private var register: PersonalRegister { law.current.personal }
 
@@ -103,8 +102,7 @@ package struct RestrictionOrders {
                 throw NodeError(error)
             }
         }
-        let answer = try await commit(act, request, about: lines, caller)
-        if !addressees.all.isEmpty { destroyed.keep(addressees, of: matter.number) }
+        let answer = try await commit(act, request, about: lines, notifying: addressees, caller)
         guard verb == .unblock, !request.isDryRun else { return answer }
         do throws(NodeError) { try await corrections.restoreTexts(of: matter, caller) } catch {
             throw .textsNotRestored(error)
@@ -127,10 +125,12 @@ package struct RestrictionOrders {
 
     /// Checks an act and commits it.
     ///
-    /// - Parameter corrections: corrections of records to store before the act, which closes what they replace.
+    /// - Parameters:
+    ///   - corrections: corrections of records to store before the act, which closes what they replace.
+    ///   - addressees: persons whose notice needs the names that the act destroys.
     private func commit(
         _ act: PersonalAct, _ request: PersonalChangeRequest, about lines: [CentrePersonalData.Line],
-        after corrections: [RewrittenParts] = [], _ caller: Caller
+        after corrections: [RewrittenParts] = [], notifying addressees: Addressees = Addressees(), _ caller: Caller
     ) async throws(NodeError) -> PersonalMatterAnswer {
         let paper = try ActRequest(request.act)
         try requireNameless([paper.number, paper.basis, act.ground], lines)
@@ -153,6 +153,10 @@ package struct RestrictionOrders {
         if !corrections.isEmpty {
             try decisions.check([.personal(act)], paper, caller)
             try await self.corrections.store(corrections)
+        }
+        if !addressees.all.isEmpty {
+            try decisions.check([.personal(act)], paper, caller)
+            try await DestroyedAddressees(queries: queries).keep(addressees, of: act.number, caller)
         }
         do throws(NodeError) {
             try await decisions.decide([.personal(act)], paper, caller)

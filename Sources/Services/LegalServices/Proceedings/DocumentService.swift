@@ -153,11 +153,6 @@ extension DocumentService {
             amendment, with: amendment.correction(reason: correction.reason, changes: correction.changes), caller)
     }
 
-    package func cancel(number: String, reason: String, caller: Caller) async throws(NodeError) -> SubmissionOutcome {
-        let amendment = try await amendment(of: number, caller)
-        return try await amend(amendment, with: amendment.cancellation(reason: reason), caller)
-    }
-
     package func resolve(_ resolution: Resolution, caller: Caller) async throws(NodeError) -> SubmissionOutcome {
         let amendment = try await amendment(of: resolution.number, caller)
         let chosen = try amendment.record.candidate(of: resolution, Rendering(catalogue: catalogue))
@@ -175,9 +170,9 @@ extension DocumentService {
     }
 
     /// Registers an officer's amendment of a record.
-    private func amend(
+    func amend(
         _ amendment: Amendment, with bytes: [UInt8], adding changes: [FieldChange] = [], restores: Bool = false,
-        _ caller: Caller
+        isHeld: Bool = false, _ caller: Caller
     ) async throws(NodeError) -> SubmissionOutcome {
         if let problem = amendment.record.problemOfBlock { return .refused([problem]) }
         if let problem = try problemOfChange(amendment.record, bySender: nil) { return .refused([problem]) }
@@ -201,7 +196,8 @@ extension DocumentService {
             switch checked {
             case .failure(let refusal): return .refused(refusal.problems)
             case .success(let document) where document.act == .cancellation:
-                return drafter.cancel(document, target: amendment.target, record: record, opening: opening)
+                return drafter.cancel(
+                    document, target: amendment.target, record: record, opening: opening, isHeld: isHeld)
             case .success(let document):
                 return drafter.correct(
                     document, target: amendment.target, record: record, opening: opening, restores: restores)

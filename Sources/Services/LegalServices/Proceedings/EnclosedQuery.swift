@@ -43,7 +43,7 @@ struct EnclosedQuery {
         }
     }
 
-    func answer(_ centre: RecordQueries, _ language: Language) async throws(NodeError) -> ReleaseAnswer {
+    func answer(_ centre: RecordQueries, _ language: Language) async throws(NodeError) -> ReleaseDraft {
         var result = try await QueryReading.of(plan, centre).answer(in: language)
         // Rows exist only where there are cards, so a rounded zero would stand for one or two persons.
         if plan.publicRule == .rounded {
@@ -52,16 +52,19 @@ struct EnclosedQuery {
         if plan.publicRule != .exact { result.notes.append(PublicRule.words[language]) }
         var total = result.total
         total.labels = [Labels(en: "Total", kk: "Барлығы", ru: "Всего")[language]]
-        let rows = (result.rows + [total]).map { row in
+        let rows = (result.rows + [total]).enumerated().map { place, row in
             let figures = result.figures.map { row.sign(of: $0.name) + ReleasedFigures.plain(row[$0.name], language) }
                 .joined(separator: " / ")
-            // On paper the rows are a table, whose first column ends at the first colon.
-            return row.labels.joined(separator: ", ").replacing(": ", with: ", ") + ": " + figures
+            let line = OfficialPaper.row(row.labels.joined(separator: ", "), figures)
+            // A label can be the text of a card.
+            let posesAsTotal =
+                place < result.rows.count && line.drop(while: \.isWhitespace).hasPrefix(total.labels[0] + ":")
+            return posesAsTotal ? OfficialPaper.quoted(line) : line
         }
         let title = Labels(en: "Enclosure", kk: "Қосымша", ru: "Приложение")[language] + ": " + result.title
         let head = [title] + result.notes + result.gaps + [result.figures.map(\.label).joined(separator: " / ")]
         let lines = [head.map { $0.hasSuffix(".") ? $0 : $0 + "." }.joined(separator: " ")] + rows
-        return ReleaseAnswer(text: lines.joined(separator: "\n"), position: result.position, content: result.json)
+        return ReleaseDraft(lines: lines, position: result.position, content: result.json)
     }
 }
 

@@ -95,10 +95,10 @@ package struct ProceedingRendering {
     ///   - record: the last step, with the values that the journal allows to show.
     ///   - officer: the officer who signs; nil if the paper leaves room for the name.
     ///   - caller: an analyst sees no person, so the paper then leaves room for the addressee and for free texts.
-    ///   - answer: text that the release gate has released; nil for a letter without it.
+    ///   - answer: lines that the release gate has released; nil for a letter without it.
     package func letter(
         _ found: FoundProceeding, step record: ReadRecord, opening: ReadRecord, from officer: Officer?,
-        names: PaperNames, for caller: Caller, answer: String? = nil
+        names: PaperNames, for caller: Caller, answer: [String]? = nil
     ) throws(NodeError) -> String {
         let seesPersons = caller.reach != .decided
         func card(_ record: ReadRecord) -> (CardKind, Values) {
@@ -108,16 +108,17 @@ package struct ProceedingRendering {
             proceeding: found.state.proceeding, edition: found.edition, step: card(record),
             opening: card(opening), number: found.numberOfLetter(about: found.state.last),
             until: found.state.until, answer: answer)
+        let hasConflict = [opening, record].contains { !$0.shownDiscrepancies.isEmpty }
         let paper = names.worded(letter).paper(
             in: language, on: found.state.last.accepted, from: officer?.body ?? "",
-            signedBy: officer?.nameWithPost ?? "", namesAddressee: seesPersons)
+            signedBy: officer?.nameWithPost ?? "", namesAddressee: seesPersons,
+            warnings: hasConflict ? [ConflictMark.notice[language]] : [])
         guard let paper else {
             throw NodeError(
                 .notFound, "This proceeding has no letter about its last step.",
                 remedy: "`esep desk show` shows the state and the possible steps.", field: "number", words: .noLetter)
         }
-        let hasConflict = [opening, record].contains { !$0.shownDiscrepancies.isEmpty }
-        return hasConflict ? ConflictMark.notice[language] + "\n\n" + paper : paper
+        return paper
     }
 }
 

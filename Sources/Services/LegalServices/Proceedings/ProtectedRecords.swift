@@ -9,8 +9,8 @@ extension ReadRecord {
     /// Refusal of any amendment while a person or the text of the record is blocked (Law 94-V, Art. 1(3)).
     var problemOfBlock: Problem? { blockOfValues.map(Problem.blocked) }
 
-    /// Refusal of an officer's correction of a card that its sender has signed; nil for other records. An officer can
-    /// still cancel the card, because a wrong search must end while its sender is out of reach.
+    /// Refusal of an officer's correction of a card that its sender has signed; nil for other records. A wrong search
+    /// must end while its sender is out of reach, so two officers can cancel the card (`HeldCancellation`).
     var problemOfUnsignedCorrection: Problem? { isSigned ? .signed : nil }
 
     /// True if a node has verified the sender's signature on the card that opened the record.

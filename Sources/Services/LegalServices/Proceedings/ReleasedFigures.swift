@@ -9,13 +9,13 @@ struct ReleasedFigures {
 
     private var language: Language { asked.question.language }
 
-    /// Text for the letter: what is counted, what is missing, and a line for each territory.
-    var text: String {
+    /// Lines for the letter: what is counted, what is missing, and a line for each territory.
+    var lines: [String] {
         let unit = asked.edition.unitLabels(asked.head.unit)[language]
         let periods = ReportSeries(report.period)?.periods ?? []
         let days = periods.count == 1 ? ", " + periods[0].daysInWords : ""
         let head = ["\(asked.head.labels[language]) (\(unit))\(days)."] + gaps + rules
-        return ([head.joined(separator: " ")] + report.figures.map(line)).joined(separator: "\n")
+        return [head.joined(separator: " ")] + report.figures.flatMap(lines(of:))
     }
 
     /// Report for programs. The value of a settlement is no count, so it is only in the text.
@@ -55,26 +55,24 @@ struct ReleasedFigures {
 
     /// Returns a whole figure with its parts. The reader has no table beside it, so it names its territory, and its
     /// period if the report has several.
-    private func line(_ figure: ReportRunAnswer.Figure) -> String {
+    private func lines(of figure: ReportRunAnswer.Figure) -> [String] {
         let territory = asked.edition.region(figure.territory)?.labels
         let name = territory ?? (figure.territory == ReportOperations.nation ? Self.nation : nil)
         let names = [name?[language] ?? figure.territory, figure.period.flatMap { ReportPeriod($0) }?.daysInWords]
         let whole = "\(names.compactMap(\.self).joined(separator: ", ")): \(plain(figure.value))"
-        return ([whole] + parts(in: figure.territory).map { "– " + $0 }).joined(separator: "\n")
+        return [whole] + parts(in: figure.territory).map { "– " + $0 }
     }
 
     private func parts(in territory: String) -> [String] {
         guard let cut = asked.cut else { return [] }
         return report.parts.filter { $0.cut == cut.name }.compactMap { part in
-            // On paper the parts are a table, whose first column ends at the first colon.
-            let label = part.codeLabel.replacing(": ", with: ", ")
             guard cut.isSettlement else {
-                return part.territory == territory ? "\(label): \(plain(part.value))" : nil
+                return part.territory == territory ? OfficialPaper.row(part.codeLabel, plain(part.value)) : nil
             }
             guard Int64(part.code).flatMap(asked.edition.settlement)?.region == territory,
                 case .integer(let lowest) = part.value
             else { return nil }
-            return "\(label): \(SettlementBands.text(of: lowest))"
+            return OfficialPaper.row(part.codeLabel, SettlementBands.text(of: lowest))
         }
     }
 

@@ -33,7 +33,15 @@ struct StepNeeds {
             case .act(let act) where act.isOfClaim:
                 let stated = ClaimActs.Stated(values, of: step.kind)
                 holds = try ClaimActs(queries: queries, claim: found).find(act, stated) != nil
-            case .act(let act): holds = try allows(act)
+            case .act(.listed):
+                guard let publication = found.state.proceeding.publication else {
+                    return judgement.problem(of: need, about: nil)
+                }
+                let reading = try PublicationReading(cards: cards, queries: queries, today: today)
+                guard let bar = reading.person(proposedBy: found.opening, publication).check.refusal else { continue }
+                return problem(of: need, bar.words, remedy: bar.remedy, judgement)
+            case .act(.open): holds = try isOpen()
+            case .act: holds = false
             }
             guard holds else {
                 var problem = judgement.problem(
@@ -51,27 +59,26 @@ struct StepNeeds {
         case .card(let condition, let field?):
             guard let card = try card(namedBy: field) else { return nil }
             return card.holds.holdsCard || !card.heldFields.isDisjoint(with: condition.fields) ? card.confirmed : nil
-        case .act(.listed):
-            guard let publication = found.state.proceeding.publication,
-                let verdict = try named(by: publication.reference)
-            else { return nil }
-            let entry = try PublishedList.account(behind: verdict, publication.account, in: queries.store).entry
-            return try PublicationHold(of: found.opening, verdict, entry, publication, in: queries.store).card
         default: return nil
         }
     }
 
     private func problem(of need: Proceeding.Need, waitingFor card: Serial, _ judgement: StepJudgement) -> Problem {
         let number = ConfirmedNumber(card).text
-        var need = need
-        need.text = Labels(
-            en: "card \(number) is held", kk: "№ \(number) карточка тоқтатыла тұр",
-            ru: "карточка № \(number) приостановлена")
-        var problem = judgement.problem(of: need, about: nil)
-        problem.remedy = Labels(
+        let remedy = Labels(
             en: "take the step after the card is corrected, or a supervisor has confirmed it",
             kk: "қадамды карточка түзетілгеннен не бақылаушы оны растағаннан кейін жасаңыз",
             ru: "сделайте шаг после того, как карточку исправят или её подтвердит контролёр")
+        return problem(of: need, PublicationBar(reason: .held, detail: number).words, remedy: remedy, judgement)
+    }
+
+    private func problem(of need: Proceeding.Need, _ text: Labels, remedy: Labels, _ judgement: StepJudgement)
+        -> Problem
+    {
+        var need = need
+        need.text = text
+        var problem = judgement.problem(of: need, about: nil)
+        problem.remedy = remedy
         return problem
     }
 
@@ -130,6 +137,7 @@ struct StepNeeds {
     func facts(behind needs: [Proceeding.Need]) throws(NodeError) -> [String: String] {
         var facts: [String: String] = [:]
         for need in needs {
+            if case .act(.listed) = need.test { facts.merge(try factsOfPublication()) { $1 } }
             guard case .card(let condition, let field) = need.test, let card = try card(namedBy: field) else {
                 continue
             }
@@ -137,6 +145,19 @@ struct StepNeeds {
             for field in condition.fields.compactMap(card.kind.field) {
                 facts[field.path] = values.first(field.number).flatMap(Self.text)
             }
+        }
+        return facts
+    }
+
+    private func factsOfPublication() throws(NodeError) -> [String: String] {
+        guard let publication = found.state.proceeding.publication, let card = try card(namedBy: publication.reference),
+            let limits = queries.law.catalogue.publicationLimits(on: today)
+        else { return [:] }
+        let tested = card.kind.code == publication.kind ? publication.condition.fields.compactMap(card.kind.field) : []
+        var facts: [String: String] = [:]
+        for path in tested.map(\.path) + [limits.inForce, limits.offender.path]
+        where card.kind.field(path: path)?.placement == .clear {
+            facts[path] = card.value(at: path).flatMap(Self.text)
         }
         return facts
     }
@@ -175,22 +196,10 @@ struct StepNeeds {
         return end.map { $0 < today } ?? false
     }
 
-    /// Returns true if a person can be published, as far as this fact decides.
-    private func allows(_ act: Proceeding.Need.Act) throws(NodeError) -> Bool {
+    /// True if no act has blocked or destroyed data of the person who is to be published.
+    private func isOpen() throws(NodeError) -> Bool {
         guard let publication = found.state.proceeding.publication, let verdict = try named(by: publication.reference)
         else { return false }
-        switch act {
-        case .open:
-            guard verdict.record.restrictionsOfPersons.isEmpty else { return false }
-            // A block of another record hides the person, too.
-            let subjects = try NodeError.translated(queries.store.records.subjects(of: verdict.anchor))
-            return try queries.blocks(of: subjects).isEmpty
-        case .listed:
-            var check = PublicationCheck(today: today)
-            let entry = try PublishedList.account(behind: verdict, publication.account, in: queries.store).entry
-            check.note(entry, publication, changed: nil)
-            return check.isPublished
-        case .shown, .corrected, .blocked, .destroyed, .expired: return false
-        }
+        return try !PublicationReading.isRestricted(verdict, queries)
     }
 }

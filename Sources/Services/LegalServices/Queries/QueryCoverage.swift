@@ -12,13 +12,17 @@ struct QueryCoverage {
     var contacts: [AuthorNumber: CentreContact] = [:]
     let edition: Edition
     let today: Day
-    /// The counted kind, followed by the linked ones.
+    /// The counted kind, followed by those that the query also reads.
     let kinds: [String]
     let stated: KindCoverage
     /// Day from which a territory has data: its first covered day, or the month of an earlier card.
     var starts: [String: Day]
     /// Territories of the query that have a refused log.
     var refused: [String] = []
+    /// Offices that are being closed.
+    var closing: [String] = []
+    /// True if a derivation has overlapped the count.
+    var isDeriving = false
     /// Territories that lack `QueryDays.others`.
     var lackingOtherDays: Set<String> = []
     /// Agencies that owe cards of these kinds for the chosen months.

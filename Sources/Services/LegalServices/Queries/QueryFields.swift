@@ -19,7 +19,7 @@ struct QueryFields {
         }
         guard let found else { throw .unknown(code, for: "kind", among: catalogue.allKinds.map(\.code)) }
         (kind, edition) = found
-        all = QueryField.all(of: kind, date: date)
+        all = QueryField.all(of: kind, date: date) + QueryField.derived(of: kind, in: edition, on: day)
         self.seesPersons = seesPersons
     }
 

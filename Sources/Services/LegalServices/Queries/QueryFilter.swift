@@ -23,6 +23,8 @@ struct QueryFilter {
     private(set) var days: [FactColumn: RangeSet<Day>] = [:]
     /// Regions of the required settlements; nil without such a condition.
     private(set) var settled: Set<String>?
+    /// End of the first condition that ends the accounting days. Further conditions then only select among its cards.
+    private(set) var lastAccountingDay: Day?
 
     init(_ fields: QueryFields, senders: [String]) { (self.fields, self.senders) = (fields, senders) }
 
@@ -32,6 +34,11 @@ struct QueryFilter {
 
     func required(in field: String) -> [String] {
         choices.filter { $0.field == field && !$0.isExcluded }.flatMap(\.codes)
+    }
+
+    /// Derived fields that the conditions use.
+    var derived: [QueryField] {
+        fields.all.filter { field in field.column.offence != nil && choices.contains { $0.field == field.name } }
     }
 
     mutating func add(_ condition: QueryCondition) throws(NodeError) {
@@ -74,6 +81,7 @@ struct QueryFilter {
     private mutating func restrict(_ field: QueryField, to chosen: RangeSet<Day>, isExcluded: Bool) {
         let before = days[field.column] ?? .always
         days[field.column] = isExcluded ? before.subtracting(chosen) : before.intersection(chosen)
+        if field.column == .accountingDay { lastAccountingDay = lastAccountingDay ?? days[field.column]?.lastDay }
     }
 
     func within(_ range: ClosedRange<Int64>, _ field: QueryField) throws(NodeError) -> FactTest {

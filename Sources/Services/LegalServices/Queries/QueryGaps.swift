@@ -26,7 +26,11 @@ struct QueryGaps {
                 PlanInputs(of: [count], on: Day(.min)...Day(.max), in: plan.fields.edition), days(of: period)
             )
             let cards = own.filter { card in
-                days.contains(card.day) && card.affects(inputs)
+                // A decision can change the state of an offence after the offence's own days.
+                let isLater =
+                    card.kind != count.kind && count.countedKinds.count > 1
+                    && (days.firstDay ?? Day(.min)) <= card.day
+                return (days.contains(card.day) || isLater) && card.affects(inputs)
                     && (card.kind != count.kind || plan.filter.admits(card.sender, in: "sender"))
             }
             self.held += counts(cards.map { ($0.kind, $0.cards) }, in: period)

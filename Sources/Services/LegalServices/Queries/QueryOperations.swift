@@ -61,6 +61,9 @@ package struct QueryOperations {
         (answer.total, answer.next) = (UInt64(all.count), listable.count > limit ? page.last.map { String($0) } : nil)
         if request.indicator != nil { answer.title = figure.labels[language] }
         if held.count < page.count { answer.gaps.append(words.transferred) }
+        if plan.reach != nil, figure.plans.contains(where: { $0.plan.territory != .territory }) {
+            answer.gaps.append(words.registeredElsewhere)
+        }
         if !rest.prefix(limit + 1).elementsEqual(listable) { answer.gaps.append(words.withheld) }
         return answer
     }
@@ -79,7 +82,8 @@ package struct QueryOperations {
         }
         let period = try ReportPeriod(text, of: "period")
         let edition = records.law.catalogue.edition(on: period.lastDay)
-        guard let form = edition.form(request.kind), !form.indicators.isEmpty else {
+        guard let form = edition.form(records.law.catalogue.formKey(typed: request.kind)), !form.indicators.isEmpty
+        else {
             throw .unknown(request.kind, for: "kind", among: edition.forms.map(\.key))
         }
         let cut = (request.cut ?? "").prefix { $0 != "=" }
@@ -98,11 +102,17 @@ package struct QueryOperations {
             if further.fields.all.contains(where: { $0.name == cut }) {
                 _ = try further.fields.field(String(cut), for: "cut")
             }
-            figure.plans[place].plan.test = .all([source.test, further.plans[0].test])
+            // A territory means the office for which the figure counts a card. The reach also limits the card itself.
+            let chosen = further.plans[0].test.mappingColumns {
+                $0 == .territory ? source.territory : $0.derived(for: period.days, today: counting.today)
+            }
+            figure.plans[place].plan.test = .all([further.count(of: source.kind, source.test).test, chosen])
             figure.plans[place].plan.joins += further.plans[0].joins
         }
         own.period = text
-        return (try plan(own, call), figure)
+        var described = try plan(own, call)
+        described.countsRegistrations = false
+        return (described, figure)
     }
 
     private func read(_ plan: QueryPlan, listing listed: [CountPlan] = [], _ call: ServiceCall) async throws(NodeError)

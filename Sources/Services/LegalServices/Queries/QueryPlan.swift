@@ -20,6 +20,13 @@ struct QueryPlan {
     let days: QueryDays
     let groups: [QueryField]
     let articles: QueryArticles?
+    let states: QueryStates
+    /// Derived fields of the counted kind in conditions and groups.
+    let derived: [QueryField]
+    /// True if a condition tests the state of a linked offence.
+    let linksByState: Bool
+    /// True if the result has removed offences, and does not tell them apart.
+    var countsRegistrations: Bool
     private(set) var links: [QueryLink] = []
     private(set) var summed: QueryField?
     /// Plan of each period, with the groups.
@@ -69,17 +76,26 @@ struct QueryPlan {
         groups = try Self.groups(of: request, filter.fields)
         days = try QueryDays(periods: periods, of: date, filter, groups: groups)
         articles = try QueryArticles(filter, groups: request.by)
+        states = QueryStates(periods: periods, of: date, end: filter.lastAccountingDay, today: today)
+        let derived = filter.derived + groups.filter { $0.column.offence != nil }
+        if request.local, let field = derived.first { throw .needsCentre(field.name) }
+        self.derived = derived
+        linksByState = filters.dropFirst().flatMap(\.derived).contains(where: \.column.followsDecisions)
+        let telling: [OffenceFact?] = [.state, .removal, .outcome]
+        countsRegistrations =
+            filter.fields.edition.offences(of: filter.fields.kind) != nil
+            && !derived.contains { telling.contains($0.column.offence?.fact) }
         let nameless = fields.seesPersons ? [] : catalogue.kindsWithoutPersonsInFeed
         let tests = self.tests(of: filter, articles)
         let joins = try link(to: filters.dropFirst(), nameless: nameless)
         let measure = try measure(isNameless: nameless.contains(fields.kind.code))
-        for days in periods {
+        for (period, days) in periods.enumerated() {
             let within = try days.map { days throws(NodeError) in try filter.within(days.numbers, date) }
             var plan = count(of: fields.kind.code, .all(tests + [within ?? .always]))
             (plan.joins, plan.measure, plan.groups) = (joins, measure, groups.map(\.group))
             if let articles { plan.groups = try articles.paired(plan.groups) }
             plan.rowsMost = QueryRequest.cellsMost
-            plans.append(plan)
+            plans.append(states.applied(to: plan, in: period))
         }
         if caller == nil { publicRule = summed != nil ? .sum : canIdentify ? .rounded : .exact }
     }
@@ -98,6 +114,17 @@ struct QueryPlan {
         }
     }
 
+    /// The counted kind, followed by those that links and derived fields read.
+    var kinds: [String] {
+        var kinds = [fields.kind.code] + links.map(\.kind.code)
+        if linksByState || derived.contains(where: \.column.followsDecisions),
+            let decisions = fields.edition.offences?.decisions.kind, !kinds.contains(decisions)
+        {
+            kinds.append(decisions)
+        }
+        return kinds
+    }
+
     func count(of kind: String, _ test: FactTest) -> CountPlan {
         CountPlan(kind: kind, test: .all([reachTest, test]), accounted: nil, joins: [], measure: .rows, groups: [])
     }
@@ -106,9 +133,10 @@ struct QueryPlan {
         reach ?? code == code && filter.admits(code, in: QueryField.territory.name)
     }
 
-    /// Returns true if the conditions on the place of the event admit a region.
+    /// Returns true if the conditions on the place of the event, and on the office of an offence, admit a region.
     func includes(region code: String) -> Bool {
         filter.admits(code, in: fields.kind.field(role: .region)?.path ?? "") && filter.settled?.contains(code) != false
+            && derived.allSatisfy { !$0.isOffice || filter.admits(code, in: $0.name) }
     }
 
     private static func check(_ request: QueryRequest, at office: String?) throws(NodeError) {

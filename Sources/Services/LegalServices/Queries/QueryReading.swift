@@ -33,16 +33,19 @@ struct QueryReading {
 
     private init(_ plan: QueryPlan, listing listed: [CountPlan], _ centre: RecordQueries) async throws(NodeError) {
         let store = centre.store
+        let wasDeriving = try NodeError.translated(store.isRecomputing())
         let refused = try centre.acts.refusedTerritories().filter(plan.includes(territory:))
+        let closing = try NodeError.translated(store.closingTerritories()).filter(plan.includes(territory:))
         let counted = listed.isEmpty ? plan.plans.flatMap(QueryCounts.plans) : []
         let found = try NodeError.translated(store.query(counting: counted + plan.probes.map(\.plan), listing: listed))
-        let held = try store.held(
-            of: Set([plan.fields.kind.code] + plan.links.map(\.kind.code)), in: centre.law.catalogue)
+        let inputs = PlanInputs(of: plan.plans, on: Day(.min)...Day(.max), in: plan.fields.edition)
+        let held = try store.held(of: inputs.kinds.union(plan.kinds), in: centre.law.catalogue)
         try self.init(plan, rows: found.rows, records: found.records, held: held, at: found.position, store)
         hasUnread = try NodeError.translated(store.unread.count()) > 0
-        (coverage.contacts, coverage.refused) = (centre.acts.contacts, refused)
+        (coverage.contacts, coverage.refused, coverage.closing) = (centre.acts.contacts, refused, closing)
         if centre.law.current.senders.list.contains(where: { !$0.duties.isEmpty }) { try findSilentSenders(store) }
         try countTerritories(by: store.rows)
+        coverage.isDeriving = wasDeriving ? true : try NodeError.translated(store.isRecomputing())
     }
 
     /// - Parameter rows: answers to `QueryCounts.plans` of each period unless records are listed, then to the probes.
@@ -60,7 +63,7 @@ struct QueryReading {
             rest.removeFirst(plans.count)
         }
         refusal = zip(plan.probes, rest).first { $0.needsCards != ($1.first?.value ?? 0 > 0) }?.0.error
-        let kinds = [plan.fields.kind.code] + plan.links.map(\.kind.code)
+        let kinds = plan.kinds
         let first = plan.days.covered.map { $0.firstDay ?? Day(.min) }.min()
         let stated = try KindCoverage(of: Set(kinds), since: first, held: held, at: position, store)
         let (starts, edition) = (stated[kinds[0]].firstDays, plan.fields.edition)

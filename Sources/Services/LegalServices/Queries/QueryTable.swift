@@ -27,7 +27,7 @@ struct QueryTable {
     private let time: Int?
     private let covered: Int?
     private let place: Int?
-    /// Positions of the groups by territory and by the region of the event.
+    /// Positions of the groups by territory, by the region of the event and by the office of an offence.
     private let regions: [Int]
     private var steps: [[Int64: ClosedRange<Int64>]] = []
     private var gaps: [RangeSet<Day>: (lacking: Set<String>, uncovered: Set<String>)] = [:]
@@ -45,7 +45,7 @@ struct QueryTable {
         covered = plan.groups.firstIndex { $0.column == plan.days.column }
         place = plan.groups.firstIndex { $0.column == .territory }
         let region = plan.groups.firstIndex { $0.name == plan.fields.kind.field(role: .region)?.path }
-        regions = [place, region].compactMap(\.self)
+        regions = [place, region].compactMap(\.self) + plan.groups.indices.filter { plan.groups[$0].isOffice }
     }
 
     mutating func total() -> QueryAnswer.Row { row([], counts.map(\.total)) }

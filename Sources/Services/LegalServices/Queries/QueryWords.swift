@@ -10,7 +10,7 @@ struct QueryWords {
 
     private var request: QueryRequest { plan.request }
 
-    private func text(_ en: String, _ kk: String, _ ru: String) -> String { Labels(en: en, kk: kk, ru: ru)[language] }
+    func text(_ en: String, _ kk: String, _ ru: String) -> String { Labels(en: en, kk: kk, ru: ru)[language] }
 
     var title: String { plan.fields.kind.code + " " + plan.fields.kind.labels[language] }
 
@@ -41,6 +41,7 @@ struct QueryWords {
 
     func gaps(omitted: Int = 0, hasUnread: Bool) -> [String] {
         var gaps = request.local ? [local] : []
+        if coverage.isDeriving { gaps.append(ReportRunAnswer.derivingMark[language]) }
         if omitted > 0 {
             gaps.append(text("Further rows not shown", "Көрсетілмеген жолдар", "Не показано строк") + ": \(omitted).")
         }
@@ -73,6 +74,7 @@ struct QueryWords {
                     "Связанные карточки искались только в \(reach)."))
         }
         if let gap = GapWords.refusedLogs(of: coverage.refused) { gaps.append(gap[language] + ".") }
+        if let gap = GapWords.closingOffices(coverage.closing) { gaps.append(gap[language] + ".") }
         return gaps + (hasUnread ? [ReportRunAnswer.unreadMark[language]] : [])
     }
 
@@ -133,7 +135,7 @@ struct QueryWords {
             scope.insert("\(plan.date.labels[language]): \(days.lowerBound.words)–\(days.upperBound.words)", at: 0)
         }
         var notes = scope.isEmpty ? [] : [scope.joined(separator: "; ")]
-        notes += plan.links.map(words) + population
+        notes += plan.links.map(words) + states + population
         if plan.groups.contains(where: \.isSet) || (request.persons && !plan.groups.isEmpty) {
             notes.append(
                 text(

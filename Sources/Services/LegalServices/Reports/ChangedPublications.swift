@@ -78,13 +78,29 @@ extension ReportOperations {
         var (changed, isComplete): ([FiledReport], Bool) = ([], true)
         for form in Set(law.catalogue.editions.flatMap(\.forms).map(\.key)).sorted() {
             for period in placed.periods(of: form) where !Task.isCancelled {
-                let answer = try? await run(ReportQuestion(form: form, period: period, isToPlace: true)).answer
-                isComplete = isComplete && answer != nil
-                guard answer?.checks.contains(where: \.isChange) == true else { continue }
-                changed += placed.revisions(form: form, period: period).suffix(1).map(\.report)
+                guard let filed = placed.revisions(form: form, period: period).last?.report else { continue }
+                let isChanged = try? await hasChangedData(filed)
+                isComplete = isComplete && isChanged != nil
+                if isChanged == true { changed.append(filed) }
             }
         }
         return (changed, isComplete)
+    }
+
+    /// New counting rules alone ask for no revision. A filing under other rules is therefore compared through the
+    /// present rules' count at its position.
+    func hasChangedData(_ filed: FiledReport) async throws(NodeError) -> Bool {
+        let question = ReportQuestion(form: filed.form, period: filed.period, isToPlace: true)
+        let present = try await run(question)
+        guard present.answer.checks.contains(where: \.isChange) else { return false }
+        guard present.answer.hasNewRules, try canCount(filed) else { return true }
+        let then = try await run(question, as: PublishedCounts(position: filed.position))
+        func values(_ count: (answer: ReportRunAnswer, tables: [SectionTable])) -> Set<FiledReport.Figure> {
+            let totals = count.answer.figures.map { FiledReport.Figure($0) }.filter { $0.value ?? 0 != 0 }
+            let sections = count.tables.map { FiledReport.Figure($0) }
+            return Set(totals + FiledReport.Figure.digests(of: count.answer.parts) + sections)
+        }
+        return values(then) != values(present)
     }
 
     /// - Parameter addsOlder: true to add the changed publications that the rows lack.
@@ -96,10 +112,8 @@ extension ReportOperations {
             } else if addsOlder, let period = ReportPeriod(text),
                 let first = law.current.placed.revisions(form: key, period: text).first
             {
-                let edition = law.catalogue.edition(on: period.lastDay)
-                let due = edition.form(key).flatMap {
-                    ReportSchedule.dueDay(of: $0, period: period, calendar: edition.calendar)
-                }
+                let form = law.catalogue.edition(on: period.lastDay).form(key)
+                let due = form.flatMap { duties.dueDay(of: $0, period: period) }
                 var row = ReportDueAnswer(
                     form: key, period: text, due: (due ?? first.act.date).text, isLate: false, lacks: nil)
                 (row.placed, row.isChanged) = (first.act.date.text, true)

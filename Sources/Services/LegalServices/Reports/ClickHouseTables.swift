@@ -6,7 +6,7 @@ import Vault
 /// Tables and rows of the feed in the types and literals of ClickHouse.
 struct ClickHouseTables: Sendable {
     private let tables: [FeedTable]
-    /// Definitions of the fact tables, without rows.
+    /// Definitions of the fact tables and of the states of offences, without rows.
     let definitions: [FeedAnswer.Table]
     /// Codes, settlements and the descriptions of columns.
     let dictionaries: [FeedAnswer.Table]
@@ -25,6 +25,9 @@ struct ClickHouseTables: Sendable {
                     types: ["UInt64", "UInt16"] + table.clickHouseTypes))
             fields += [[name, "", table.comment]] + table.columns.map { [name, $0.name, $0.comment] }
         }
+        definitions.append(OffenceTable.clickHouseDefinition)
+        fields.append([OffenceTable.shortName, "", OffenceTable.comment])
+        fields += OffenceTable.columns.map { [OffenceTable.shortName, $0.name, $0.comment] }
         let (codes, settlements) = FactFeed.names(in: catalogue)
         self.tables = tables
         self.definitions = definitions
@@ -39,12 +42,13 @@ struct ClickHouseTables: Sendable {
 
     /// Returns the tables that have cards on a page, with their rows.
     func rows(_ cards: [String: [CentreFacts.Card]], on page: Int64, _ numbering: ShortHash) -> [FeedAnswer.Table] {
-        zip(tables, definitions).compactMap { table, definition in
+        let facts = zip(tables, definitions).compactMap { table, definition -> FeedAnswer.Table? in
             guard let own = cards[table.kind] else { return nil }
             var filled = definition
             filled.rows = own.map { table.clickHouseRow($0, on: page, numbering) }
             return filled
         }
+        return facts + [OffenceTable.clickHouseRows(cards, on: page, numbering)].compactMap(\.self)
     }
 
     private static func dictionary(

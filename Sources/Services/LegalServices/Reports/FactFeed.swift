@@ -28,11 +28,13 @@ package struct FactFeed {
             let database = try call.required("database", "a name for the database")
             let page = try call.after()
             let target = try Target(format: call.query["format"], shard: call.query["shard"])
+            let derivation = try await DerivationGuard(store)
             try await journal.note(database, isFirstPage: page == 0, call.caller, at: SystemClock.wallMilliseconds)
-            return .value(
-                try NodeError.translating { () throws(StorageError) in
-                    try answer(database, page, having: call.query["digest"], since: call.query["since"], for: target)
-                })
+            let found = try NodeError.translating { () throws(StorageError) in
+                try answer(database, page, having: call.query["digest"], since: call.query["since"], for: target)
+            }
+            try derivation.requireUnchanged()
+            return .value(found)
         }
     }
 
@@ -81,7 +83,7 @@ package struct FactFeed {
             let writing =
                 page == 0
                 ? Self.definitions(layout, having: digest)
-                : try cards(on: page, having: digest, layout.tables, numbering, history)
+                : try cards(on: page, having: digest, layout, numbering, history)
             answer.sql = writing?.sql ?? ""
             answer.digest = writing?.digest
         }
@@ -106,24 +108,27 @@ package struct FactFeed {
     private static func definitions(_ layout: FeedLayout, having digest: String?) -> Writing? {
         guard digest != layout.definitionDigest else { return nil }
         // A database that names no pages gets all of them. Its former cards can be closed by now.
-        let emptied = digest == nil ? layout.tables.map(\.name) + ["esep.page", "esep.state"] : []
+        let emptied = digest == nil ? layout.names + ["esep.page", "esep.state"] : []
         let deletions = emptied.map { "DELETE FROM \($0);\n" }.joined()
         return transaction(0, layout.definitions + deletions, digest: layout.definitionDigest)
     }
 
     /// Returns a page with cards, or its changed lines; nil if the database is up to date.
     private func cards(
-        on page: Int64, having digest: String?, _ tables: [FeedTable], _ numbering: ShortHash, _ history: FeedHistory?
+        on page: Int64, having digest: String?, _ layout: FeedLayout, _ numbering: ShortHash, _ history: FeedHistory?
     ) throws(StorageError) -> Writing? {
         func copy(_ cards: [String: [CentreFacts.Card]]) -> String {
-            tables.compactMap { table in cards[table.kind].map { table.copy($0, on: page, numbering) } }.joined()
+            let facts = layout.tables.compactMap { table in
+                cards[table.kind].map { table.copy($0, on: page, numbering) }
+            }
+            return facts.joined() + OffenceTable.copy(cards, on: page, numbering)
         }
         if let history, let digest {
             switch try history.change(of: page, since: digest) {
             case .nothing: return nil
             case .lines(let lines):
                 let rows = copy(try store.facts.cards(on: page, lines: lines))
-                return Self.patch(page, lines, of: tables, rows, from: digest, to: history.stamp)
+                return Self.patch(page, lines, of: layout.names, rows, from: digest, to: history.stamp)
             case .everything: break
             }
         }
@@ -133,7 +138,8 @@ package struct FactFeed {
         let rows = copy(cards)
         let own = history?.stamp ?? FeedLayout.digest(of: rows)
         guard own != digest else { return nil }
-        return Self.transaction(page, tables.map { $0.deletion(of: page) }.joined() + rows, digest: own)
+        let deletions = layout.names.map { "DELETE FROM \($0) WHERE page = \(page);\n" }.joined()
+        return Self.transaction(page, deletions + rows, digest: own)
     }
 
     private static func transaction(_ page: Int64, _ statements: String, digest: String) -> Writing {
@@ -152,13 +158,13 @@ package struct FactFeed {
     ///
     /// - Parameter former: stamp that `FeedHistory` has accepted, and that therefore has only hexadecimal digits.
     private static func patch(
-        _ page: Int64, _ lines: [ClosedRange<Int>], of tables: [FeedTable], _ rows: String, from former: String,
+        _ page: Int64, _ lines: [ClosedRange<Int>], of tables: [String], _ rows: String, from former: String,
         to stamp: String
     ) -> Writing {
         let single = lines.filter { $0.count == 1 }.map { String($0.lowerBound) }.joined(separator: ",")
         let ranges = lines.filter { $0.count > 1 }.map { "line BETWEEN \($0.lowerBound) AND \($0.upperBound)" }
         let test = (ranges + (single.isEmpty ? [] : ["line IN (\(single))"])).joined(separator: " OR ")
-        let deletions = tables.map { "DELETE FROM \($0.name) WHERE page = \(page) AND (\(test));\n" }.joined()
+        let deletions = tables.map { "DELETE FROM \($0) WHERE page = \(page) AND (\(test));\n" }.joined()
         let sql = """
             BEGIN;
             UPDATE esep.page SET digest = CASE digest WHEN '\(former)' THEN '\(stamp)' ELSE '0' END \
@@ -178,7 +184,8 @@ package struct FactFeed {
         var settlements: [[String?]] = []
         var known: Set<[String]> = []
         for edition in catalogue.editions.reversed() {
-            for list in edition.codeLists {
+            let derived = (edition.offences?.fields ?? []).compactMap { $0.codeList.flatMap(edition.codeList) }
+            for list in edition.codeLists + derived {
                 for code in list.codes where known.insert([list.name, code.code]).inserted {
                     codes.append([list.name, code.code, code.labels.en, code.labels.kk, code.labels.ru])
                 }

@@ -1,14 +1,17 @@
 import CentreState
 import Law
+import Reports
 import Synchronization
 import Vault
 
 /// Parts of the feed that depend only on the editions.
 struct FeedLayout: Sendable {
     /// Increase this when a release writes other rows for equal cards. Databases then get all pages again.
-    private static let version = 2
+    private static let version = 3
 
     let tables: [FeedTable]
+    /// Names of all tables whose rows belong to pages.
+    var names: [String] { tables.map(\.name) + [OffenceTable.name] }
     let clickHouse: ClickHouseTables
     /// Content of page 0.
     let definitions: String
@@ -19,7 +22,7 @@ struct FeedLayout: Sendable {
     init(_ facts: [FactTable], in catalogue: Catalogue) {
         tables = facts.map { FeedTable($0, in: catalogue) }
         clickHouse = ClickHouseTables(tables, in: catalogue)
-        definitions = tables.map(\.definition).joined() + FactFeed.codes(of: catalogue)
+        definitions = tables.map(\.definition).joined() + OffenceTable.definition + FactFeed.codes(of: catalogue)
         definitionDigest = Self.digest(of: definitions)
         let days = catalogue.editions.map(\.from)
         let layouts = tables.map { table in
@@ -29,7 +32,8 @@ struct FeedLayout: Sendable {
             }
             return "\(table.layout) \(Set(slots).sorted())\n"
         }
-        rowDigest = Self.digest(of: "\(Self.version)\n" + layouts.joined())
+        let rules = catalogue.newest.offences?.fingerprint ?? ""
+        rowDigest = Self.digest(of: "\(Self.version)\n" + layouts.joined() + rules)
     }
 
     static func digest(of text: String) -> String { Hex.encode(Digest.of(Array(text.utf8)).bytes.prefix(16)) }

@@ -76,12 +76,16 @@ struct FeedTable {
     private static let empty = "Always empty: claims, consents and questions leave the centre without persons."
 
     /// Statements that make the table, or add the columns that an earlier feed did not have.
-    var definition: String {
+    var definition: String { Self.definition(of: name, comment, columns) }
+
+    /// - Parameter key: column that tells the rows of one card apart, if a card has several.
+    static func definition(of name: String, _ comment: String, _ columns: [Column], key: Column? = nil) -> String {
+        let (declared, named) = key.map { ("\($0.name) \($0.type) NOT NULL, ", ", " + $0.name) } ?? ("", "")
         let statements =
             [
                 """
-                CREATE TABLE IF NOT EXISTS \(name) (page bigint NOT NULL, line integer NOT NULL, \
-                PRIMARY KEY (page, line));
+                CREATE TABLE IF NOT EXISTS \(name) (page bigint NOT NULL, line integer NOT NULL, \(declared)\
+                PRIMARY KEY (page, line\(named)));
                 """, "COMMENT ON TABLE \(name) IS \(SQLText.string(comment));",
             ]
             + columns.flatMap { column -> [String] in
@@ -99,8 +103,6 @@ struct FeedTable {
         let forms = facts.map { $0.map { "\($0.form) \($0.isSet)" } ?? "-" }
         return ([name, String(isNameless)] + columns.map(\.name) + forms).joined(separator: ",")
     }
-
-    func deletion(of page: Int64) -> String { "DELETE FROM \(name) WHERE page = \(page);\n" }
 
     /// Returns the values of the person columns.
     func pseudonyms(in card: CentreFacts.Card, _ numbering: ShortHash) -> [String?] {

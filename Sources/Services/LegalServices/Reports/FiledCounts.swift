@@ -63,6 +63,7 @@ struct FiledCounts {
         var answer = ReportRunAnswer(
             form: form.key, name: form.labels[language], period: filed.period, edition: edition.from.text, position: 0,
             moment: "", freshness: [], figures: figures, parts: [], checks: [], placed: placings)
+        answer.hasNewRules = filed.hasOtherRules(than: form)
         CardGaps(of: filed).mark(&answer, period: nil, territory: territory, publicIn: edition)
         return answer
     }

@@ -59,6 +59,15 @@ extension FiledReport.Figure {
         return words.count == 3 ? (words[1], words[2]) : nil
     }
 
+    /// Stands in place of an indicator in the row that has the version of the counting rules.
+    private static let methodMark = "counting method"
+
+    init(methodOf form: Form) {
+        self.init(indicator: Self.methodMark, territory: Self.mark + "method", value: form.method)
+    }
+
+    var isMethod: Bool { indicator == Self.methodMark }
+
     var isOfSection: Bool { cut != nil && indicator.hasPrefix(Self.sectionMark) }
 
     private static func digest(_ lines: [String]) -> Int64 {
@@ -67,9 +76,17 @@ extension FiledReport.Figure {
 }
 
 extension FiledReport {
+    /// Version of the counting rules; nil in an act from before the cumulative schedules.
+    var method: Int64? { figures.last(where: \.isMethod)?.value }
+
+    func hasOtherRules(than form: Form) -> Bool { method ?? 1 != form.method }
+
+    /// Codes of the indicators that the act covers.
+    var indicators: Set<String> { Set(figures.filter { $0.cut == nil }.map(\.indicator)) }
+
     /// Returns the digests that differ from those of the present figures. A stored act can have none.
     func changedParts(in present: [ReportRunAnswer.Part]) -> [Figure] {
-        let placed = figures.filter { $0.cut != nil && !$0.isOfSection && $0.gap == nil }
+        let placed = figures.filter { $0.cut != nil && !$0.isOfSection && !$0.isMethod && $0.gap == nil }
         guard !placed.isEmpty else { return [] }
         let now = Set(Figure.digests(of: present))
         return placed.filter { !now.contains($0) }

@@ -51,12 +51,14 @@ struct KindCoverage {
     }
 
     /// Returns the kinds that each territory lacks for a form.
-    func gaps(in form: Form, of period: ReportPeriod) -> [ReportRunAnswer.MissingKinds] {
+    func gaps(in counting: FormCounting) -> [ReportRunAnswer.MissingKinds] {
+        let (form, period) = (counting.form, counting.period)
         var lacking: [String: Set<String>] = [:]
         for kind in byKind.keys {
             for territory in unloaded(kind, in: period.days) { lacking[territory, default: []].insert(kind) }
         }
-        let read = lacking.isEmpty ? [] : form.indicators.map { (code: $0.code, kinds: $0.countedKinds) }
+        let read =
+            lacking.isEmpty ? [] : form.indicators.map { (code: $0.code, kinds: $0.countedKinds(in: counting.edition)) }
         return lacking.sorted { $0.key < $1.key }.map { territory, kinds in
             .init(
                 period: period.text, territory: territory, kinds: kinds.sorted(),
@@ -65,14 +67,35 @@ struct KindCoverage {
     }
 }
 
+extension FormSection {
+    /// Returns the kinds whose cards the section reads.
+    func countedKinds(in edition: Edition) -> Set<String> {
+        Indicator.countedKinds(of: columns.flatMap(\.sources).map(\.cards), in: edition).union([kind])
+    }
+
+    /// Returns the names by which follow-ups refer to the columns.
+    func columnNames(in form: Form) -> [String] {
+        columns.map { ExpectedCards.name(ofColumn: $0.number, in: code, of: form.key) }
+    }
+}
+
 extension Indicator {
-    /// Kinds whose cards the indicator reads. Figures that agencies submit name their own gaps.
-    var countedKinds: Set<String> {
-        func kinds(_ join: Join) -> [String] { [join.kind] + (join.joins + join.alternatives).flatMap(kinds) }
+    /// Returns the kinds whose cards the indicator reads. Figures that agencies submit name their own gaps.
+    func countedKinds(in edition: Edition) -> Set<String> { Self.countedKinds(of: sources, in: edition) }
+
+    fileprivate static func countedKinds(of sources: [Source], in edition: Edition) -> Set<String> {
+        func kinds(_ join: Join) -> [String] {
+            // A join that accepts both the absence of all such cards and some of them gives a figure without them.
+            let isOptional =
+                !join.exists && join.condition == .always && !join.alternatives.isEmpty
+                && join.alternatives.allSatisfy { $0.exists && $0.kind == join.kind }
+            return isOptional ? [] : [join.kind] + (join.joins + join.alternatives).flatMap(kinds)
+        }
         var found: Set<String> = []
         for source in sources where source.handedInBy == nil {
             found.formUnion([source.kind].compactMap(\.self) + source.joins.flatMap(kinds))
             if case .share(_, let join?) = source.measure { found.formUnion(kinds(join)) }
+            if source.readsOffenceState, let rules = edition.offences { found.insert(rules.decisions.kind) }
         }
         return found
     }

@@ -9,7 +9,7 @@ struct PublicAnswer {
     /// Counting for each period; none for the true figures.
     private let countings: [PublicCounting]
 
-    init(_ question: ReportQuestion, _ periods: some Sequence<FormCounting>) throws(NodeError) {
+    init(_ question: ReportQuestion, _ periods: some Sequence<FormCounting>, _ duties: FilingDuties) throws(NodeError) {
         guard !question.isPublic || question.section == nil else {
             throw NodeError(
                 .invalid, "Sections have no figures for the public.", remedy: "Leave out section or public.",
@@ -18,7 +18,8 @@ struct PublicAnswer {
         var countings: [PublicCounting] = []
         for counting in periods where question.isPublic {
             do {
-                countings.append(try PublicCounting(counting))
+                let isAlone = duties.isPublishedAlone(counting.period, of: counting.form)
+                countings.append(try PublicCounting(counting, isPublishedAlone: isAlone))
             } catch {
                 throw NodeError(.damaged, "Form \(question.form) of the catalogue cannot be counted: \(error).")
             }

@@ -43,6 +43,8 @@ struct PublishedCounts {
             Dictionary(answers.joined().map { ($0.groups, $0.value) }, uniquingKeysWith: +)
         }
         for (place, plan) in plans.enumerated() where plan.accounted?.lowerBound != Day(.min) {
+            // A cumulative period has further plans for its last part.
+            guard parts.allSatisfy({ place < $0.now.count }) else { continue }
             switch plan.measure {
             case .distinctSubjects, .distinctNamed, .distinctValues, .shortfall: continue
             case .rows, .sum: guard sum([whole[place]]) == sum(parts.map { $0.now[place] }) else { continue }

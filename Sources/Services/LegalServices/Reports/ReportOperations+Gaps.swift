@@ -11,9 +11,7 @@ extension ReportOperations {
     /// Returns the countings of the follow-ups that concern the indicators, or the section that was asked for.
     static func followUps(of counting: FormCounting, section: String?) throws(NodeError) -> [FollowUpCounting] {
         let form = counting.form
-        let columns = (form.sections.first { $0.code == section }?.columns ?? []).map {
-            ExpectedCards.name(ofColumn: $0.number, in: section ?? "", of: form.key)
-        }
+        let columns = form.sections.first { $0.code == section }?.columnNames(in: form) ?? []
         let shown = Set(form.indicators.map(\.code) + columns)
         return try form.followUps.filter { !shown.isDisjoint(with: $0.figures) }.map { followUp throws(NodeError) in
             try FollowUpCounting(counting: followUp, in: counting.edition, days: counting.period.days)

@@ -48,7 +48,7 @@ extension ReportOperations {
     func preload(on today: Day) throws(StorageError) -> ColumnPreload {
         let edition = law.catalogue.edition(on: today)
         let plans = edition.forms.flatMap { form -> [CountPlan] in
-            let period = ReportPeriod(holding: today, length: ReportSchedule.length(of: form))
+            let period = ReportSchedule.period(of: form, holding: today)
             let sections = form.sections.compactMap {
                 try? SectionCounting(section: $0, edition: edition, period: period)
             }

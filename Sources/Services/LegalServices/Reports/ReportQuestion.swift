@@ -4,7 +4,7 @@ package import Law
 package struct ReportQuestion: Hashable, Sendable {
     /// The form's key: `1-M`.
     package var form: String
-    /// A period, a span of several (`2025-12..2026-11`), or two to compare (`2025-11,2026-11`).
+    /// A period, a span of several (`2025-12..2026-11`), or a list (`2025-11M,2026-11M`).
     package var period: String
     /// Code of the only wanted figure; nil for all.
     package var indicator: String?

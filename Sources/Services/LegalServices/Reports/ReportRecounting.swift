@@ -76,7 +76,7 @@ struct ReportRecounting {
         for indicator in form.form.indicators {
             var single = form.form
             (single.indicators, single.balances) = ([indicator], [])
-            let own = try ReportOperations.counting(single, form.edition, form.period).plans
+            let own = try ReportOperations.counting(single, form.edition, form.period, today: form.today).plans
             figures.append(PastCountQuestion.Figure(name: indicator.code, plans: own))
         }
         let asked = PastCountQuestion(

@@ -40,9 +40,10 @@ extension CentreService {
         tokens.add(to: &handlers)
         officerOperations.add(to: &handlers)
         approvals.add(to: &handlers)
+        setupEnding.extend(&handlers)
         personalData.add(to: &handlers)
         Outbox(
-            cards: cards, queries: recordQueries, access: outboxAccess, destroyed: destroyedAddressees,
+            cards: cards, queries: recordQueries, access: outboxAccess,
             history: outboxHistory
         ).add(to: &handlers)
         collections.add(to: &handlers)
@@ -51,15 +52,23 @@ extension CentreService {
         handlers[.issueCertificate] = issueCertificate
         handlers[.answerProceeding] = { call throws(NodeError) in .value(try await self.releaseGate.open(call)) }
         handlers[.checkProceeding] = { call throws(NodeError) in .value(try self.proceedingQueries.check(call)) }
-        handlers[.disclosePerson] = { call throws(NodeError) in .value(try await self.disclosure.answer(call)) }
+        handlers[.disclosePerson] = { call throws(NodeError) in
+            try await DerivationGuard.read(self.store) { () async throws(NodeError) -> Answer in
+                .value(try await self.disclosure.answer(call))
+            }
+        }
         handlers[.certifyPerson] = { call throws(NodeError) in
             .value(try await ConvictionCertificate(disclosure: self.disclosure).answer(call))
         }
         handlers[.showDesk] = { call throws(NodeError) in .value(try await self.waitingWork.answer(call.caller)) }
+        handlers[.listApplicants] = { call throws(NodeError) in
+            .value(try await WantedApplicants(queries: self.recordQueries).list(call))
+        }
         handlers[.listLimitations] = { call throws(NodeError) in
             .value(try PassedLimitations(self.recordQueries, on: SystemClock.today).list(call))
         }
         handlers[.listPublished] = { call throws(NodeError) in .value(try await self.publishedList.answer(call)) }
+        handlers[.listWithheld] = { call throws(NodeError) in .value(try await self.publishedList.withheld(call)) }
         return handlers
     }
 
@@ -100,6 +109,10 @@ extension CentreService {
 
     func cancel(number: String, reason: String, caller: Caller) async throws(NodeError) -> SubmissionOutcome {
         try await officerSteps.cancel(number: number, reason: reason, caller: caller)
+    }
+
+    func restore(number: String, reason: String, caller: Caller) async throws(NodeError) -> SubmissionOutcome {
+        try await cards.restore(number: number, reason: reason, caller: caller)
     }
 
     func resolve(_ resolution: Resolution, caller: Caller) async throws(NodeError) -> SubmissionOutcome {

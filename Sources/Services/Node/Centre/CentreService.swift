@@ -55,9 +55,9 @@ final class CentreService: SignalledNode {
     let desk: BundleStore
     let signIns: SignIns
     let steps = SerialAccess(waitingMost: 1_000)
+    private let setupAccess = SerialAccess(waitingMost: 64)
     let outboxAccess = SerialAccess(waitingMost: 64)
     let outboxHistory = OutboxHistory()
-    let destroyedAddressees = DestroyedAddressees()
     let lookWatch = AuditedReadWatch()
     private let resourceClient = ResourceClient()
     let publishedLooks = PublicListReads()
@@ -205,6 +205,7 @@ final class CentreService: SignalledNode {
         let signing = HeadSigning(node: node, lead: lead, heads: heads, logger: logger)
         let copying = ReportCopying(files: files, overview: overview, peers: peers, logger: logger)
         group.addTask { await officers.tendOfficers() }
+        group.addTask { await self.setupEnding.tendSetup() }
         group.addTask { await officers.spreadWrongCodes() }
         group.addTask { await officers.replicateSessions() }
         group.addTask { await signing.tendHeads(isAuthorityReplaced: self.own.identity.replacements > 0) }
@@ -288,6 +289,7 @@ extension CentreService {
             webAuthorityNames: api?.authorityNames ?? [],
             requireIssuer: { try self.tokens.requireIssuer(of: $0, hash: $1) },
             nodesOfTerritory: { try self.overview.nodes(of: $0) },
+            reportedBacklog: { self.nodeReports.reportedBacklog(of: $0) },
             spreadSeed: { try await self.seats.spread($0, secret: $1) },
             certify: { self.seats.certify($0, name: $1, key: $2) })
     }
@@ -358,6 +360,10 @@ extension CentreService {
     }
 
     var secrets: OfficerSecrets { OfficerSecrets(keys: keys, law: law, node: node, peers: peers) }
+
+    var setupEnding: SetupEnding {
+        SetupEnding(decisions: decisions, secrets: secrets, access: setupAccess, logger: logger)
+    }
 
     var officerOperations: OfficerOperations {
         OfficerOperations(
@@ -457,7 +463,7 @@ extension CentreService {
             store: store, law: law, acts: acts, decisions: decisions, queries: recordQueries, cards: cards,
             holders: PersonalHolders(store: store, node: node, peers: peers, overview: overview) {
                 () throws(StorageError) in try keys.erased().number
-            }, destroyed: destroyedAddressees)
+            })
     }
 
     var disclosure: Disclosure {

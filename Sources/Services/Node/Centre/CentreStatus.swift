@@ -133,7 +133,8 @@ struct CentreStatus {
     /// Warnings about data and keys of this node, for `esep cluster check`.
     var dataWarnings: [String] {
         do throws(NodeError) {
-            return try ownWarnings() + [NodeError.translated(store.unread.list()).centreWarning].compactMap(\.self)
+            let unread = try NodeError.translated(store.unread.list()).centreWarning
+            return try ownWarnings() + [unread, LastBackup.load(files.directory).keylessWarning].compactMap(\.self)
         } catch {
             return [error.description]
         }
@@ -152,6 +153,7 @@ struct CentreStatus {
         traffic.add(peers.traffic)
         var status = NodeStatusAnswer(identity, files, own, traffic: traffic, since: started)
         status.health = health
+        status.isInSetup = store.lawInForce.current.isInSetup
         status.refusedMessages = peers.refused
         status.lineFaults = peers.lineFaults
         if let warning = outside.warning { status.warnings.append(warning) }

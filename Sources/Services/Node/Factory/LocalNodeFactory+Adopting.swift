@@ -28,11 +28,22 @@ extension LocalNodeFactory {
                 .notFound, "\(copy) contains no node.", remedy: "Give the whole directory of the other copy.",
                 field: "copy")
         }
-        guard own.role == .territory, other.role == .territory, other.cluster == own.cluster, other.place == own.place
-        else {
+        guard own.role == .territory, other.role == .territory, other.cluster == own.cluster else {
             throw NodeError(
                 .refused, "\(copy) belongs to author \(other.author) of \(other.place), not to \(own.place).",
                 remedy: "Give the directory of another node of \(own.place) in the same cluster.", field: "copy")
+        }
+        guard other.place == own.place else {
+            throw NodeError(
+                .refused,
+                "\(copy) belongs to \(other.place), not to \(own.place). Nothing was changed.",
+                remedy: """
+                    Give the directory of another node of \(own.place). If \(other.place) was closed, its directory \
+                    delivers its own entries from any machine: confirm the new place with `esep node moved --data \
+                    \(copy)`, start that node, and run `esep bundle export` there. Import the bundle at the centre, \
+                    which passes the records on to the successor. After a closure with --force-unsafe the centre \
+                    refuses every bundle of that office: register its cards again here.
+                    """, field: "copy")
         }
         let isLostSeat = !own.authors.contains(other.author)
         guard !isLostSeat || !other.authors.contains(own.author) else {

@@ -9,15 +9,11 @@ extension LocalNodeFactory {
     package func moveSecret(of path: String, to file: String) async throws(NodeError) {
         let directory = NodeDirectory(path)
         guard directory.isInitialised else { throw .noNode(path) }
-        guard !directory.contains(file) else {
-            throw NodeError(
-                .invalid, "\(file) is in the node's directory. Nothing was changed.",
-                remedy: "Give a file outside the directory.", field: "to")
-        }
+        try directory.requireOutside(file, field: "to")
         do {
             // The old file is deleted last, so that the node finds its secret after any interruption.
             try NodeConfiguration.change(directory) { configuration in
-                let secret = try directory.read(configuration.secretFile ?? directory.secret)
+                let secret = try directory.read(directory.secretFile(configured: configuration.secretFile))
                 // Check that this secret opens the keyring before it becomes the only one.
                 _ = try EpochSlot.open(try directory.read(directory.epochSlot), secret: secret)
                 if FileManager.default.fileExists(atPath: file) {
@@ -48,9 +44,13 @@ extension NodeDirectory {
             + "secret. Move the secret out: `esep node secret --to FILE --data \(root.path)`."
     }
 
-    fileprivate func contains(_ file: String) -> Bool {
+    /// Throws if the file for a secret is in the directory, where every copy would include it.
+    package func requireOutside(_ file: String, field: String) throws(NodeError) {
         let folder = URL(fileURLWithPath: file).deletingLastPathComponent().resolvingSymlinksInPath().path
-        return (folder + "/").hasPrefix(root.resolvingSymlinksInPath().path + "/")
+        guard (folder + "/").hasPrefix(root.resolvingSymlinksInPath().path + "/") else { return }
+        throw NodeError(
+            .invalid, "\(file) is in the node's directory. Nothing was changed.",
+            remedy: "Give a file outside the directory.", field: field)
     }
 }
 

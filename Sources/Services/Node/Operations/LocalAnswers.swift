@@ -9,6 +9,7 @@ package protocol LocalAnswers: NodeService {
     func submit(_ document: [UInt8], kind: String?, caller: Caller) async throws(NodeError) -> SubmissionOutcome
     func correct(_ correction: Correction, caller: Caller) async throws(NodeError) -> SubmissionOutcome
     func cancel(number: String, reason: String, caller: Caller) async throws(NodeError) -> SubmissionOutcome
+    func restore(number: String, reason: String, caller: Caller) async throws(NodeError) -> SubmissionOutcome
 
     // Records and discrepancies
     func record(_ number: String, caller: Caller) async throws(NodeError) -> RecordAnswer

@@ -18,6 +18,14 @@ struct RecordOperations {
                 try await node.cancel(number: call.name("number"), reason: request.reason, caller: call.caller),
                 language)
         }
+        handlers[.restoreRecord] = { call throws(NodeError) in
+            let language = try call.language()
+            try call.refuseDryRun()
+            let request: RestoreRequest = try call.request()
+            return .counted(
+                try await node.restore(number: call.name("number"), reason: request.reason, caller: call.caller),
+                language)
+        }
         handlers[.listRecords] = list
         handlers[.findPlate] = list
         handlers[.describeRecords] = describe
@@ -42,6 +50,8 @@ struct RecordOperations {
         let language = try call.language()
         let kind = call.query["kind"]
         let isOnlyChecked = try call.isOnlyChecked()
+        // Only a stream compares its totals, but no write accepts an invalid parameter.
+        _ = try call.control()
         let document = Array(call.body.dropFirst(TextDecoder.markLength(of: call.body)))
         if isOnlyChecked { return .document(try await check(document, kind: kind, call.caller), language) }
         return .counted(try await node.submit(document, kind: kind, caller: call.caller), language)

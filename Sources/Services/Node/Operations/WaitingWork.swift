@@ -61,8 +61,10 @@ struct WaitingWork {
             return count
         case .discrepancies: return try NodeError.translated(stored.discrepancies(of: territory))
         case .findings: return try NodeError.translated(stored.findings(of: territory))
+        case .wantedApplicants: return try WantedApplicants(queries: records).count(of: territory)
         case .passedLimitations: return try PassedLimitations(records, on: today).count(of: territory)
         case _ where territory != nil: return nil
+        case .standings: return try WaitingStandings(queries: records).count()
         case .persons: return try NodeError.translated(stored.persons())
         case .searchPairs: return try NodeError.translated(stored.searchPairs())
         case .dividedPersons:

@@ -1,3 +1,4 @@
+import Admin
 import Contract
 import NodeBase
 import Records
@@ -63,11 +64,23 @@ extension TerritoryBundles {
         }
         let said = BundleMessages((isFirst ? link.reports(wallMilliseconds: time) : []) + uplink.map { .uplink($0) })
         let following = part <= report.count ? 0 : requests.nextCarried(after: carried)?.packed
-        let next = "The bundle requests a new seat. The node registers documents again when it has the receipt."
         return BundlePartAnswer(
             author: author, messages: try sealed(.messages, said.encoded(), part, part, state, at: time),
             step: following.map { "\(part + 1)-\(time)-\($0)-\(own)" } ?? "", isFinal: !requests.sendsEntries,
-            next: requests.cause == nil ? "" : next)
+            next: carried == nil ? Self.note(on: requests, state) : "The bundle carries entries of the partner, too.")
+    }
+
+    /// Returns what the operator must know about a bundle that is no ordinary one; empty for an ordinary one.
+    private static func note(on requests: BundleRequests, _ state: TerritoryState) -> String {
+        if let closure = state.closure, !closure.isResumable {
+            let status = SeatingAnswer(closure, unconfirmed: state.unconfirmed)
+            return "The centre refuses this bundle. \(status.sentence) \(status.next)"
+        }
+        guard requests.cause != nil else { return "" }
+        guard state.closure == nil else { return "The bundle requests a new seat for the last entries of this office." }
+        let next = "The bundle requests a new seat. The node registers documents again when it has the receipt."
+        guard !requests.sendsEntries, state.unconfirmed > 0 else { return next }
+        return next + " \(state.unconfirmed) unconfirmed entries wait for that seat, and travel in the next bundle."
     }
 
     /// Returns the messages with the numbers and decisions that the centre has lost.
@@ -149,6 +162,10 @@ extension TerritoryBundles {
         if state.isCloned { return "Another copy of this node is in use. `esep node status` names the next step." }
         if let notice = try notice(), state.downlink <= notice.downlink {
             return "The centre has lost data, which the next bundle brings back. \(trip)"
+        }
+        if let closure = state.closure {
+            let status = SeatingAnswer(closure, unconfirmed: state.unconfirmed)
+            return status.sentence + " " + status.next
         }
         if requests(standing).cause != nil {
             return "This node needs a new seat before it registers documents. \(trip)"

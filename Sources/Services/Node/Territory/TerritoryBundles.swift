@@ -12,6 +12,15 @@ import Uplink
 import Vault
 import Wire
 
+extension TerritoryState {
+    /// Closure of this node's seat or office; nil if there is none.
+    var closure: SeatClosure? { fence.flatMap { SeatClosure($0) } }
+
+    var unconfirmed: UInt64 { last - min(last, frontier) }
+
+    fileprivate var hasStoppedForClosure: Bool { closure?.isOfOffice ?? false }
+}
+
 /// Bundles of a territory's node: export of the log, and import of the receipt.
 struct TerritoryBundles {
     let node: TerritoryNode
@@ -61,7 +70,7 @@ struct TerritoryBundles {
         }
         let body = BundleEntries(
             previous: start.digest, digest: entries.reduce(start.digest) { LogChain.digest(after: $0, $1) },
-            isFenced: state.fence != nil, entries: entries)
+            isFenced: state.fence != nil && (state.isCloned || !state.hasStoppedForClosure), entries: entries)
         let last = after + UInt64(entries.count)
         let frame = try sealed(.entries, body.encoded(), after + 1, last, state)
         return BundlePartAnswer(

@@ -12,7 +12,7 @@ extension TerritoryService {
     func seating() async throws(NodeError) -> SeatingAnswer? {
         let standing = await node.standing
         let state = standing.state
-        if let closure = state.fence.flatMap({ SeatClosure($0) }) { return SeatingAnswer(closure) }
+        if let closure = state.closure { return SeatingAnswer(closure, unconfirmed: state.unconfirmed) }
         if state.isCloned {
             var view = SeatingAnswer(
                 state: "fenced", sentence: state.fence ?? "Another copy of this directory is in use.")

@@ -24,6 +24,7 @@ extension TerritoryService {
             centreAddress: link.addresses.all.joined(separator: ", "), seating: try await seating(),
             level: UInt64(Release.level))
         status.lineFaults = lineFaults
+        status.isInSetup = law.current.isInSetup
         return .territory(status)
     }
 
@@ -51,6 +52,7 @@ extension TerritoryService {
             status.warnings.insert(warning.text, at: 0)
         }
         status.health = health(standing)
+        status.isInSetup = law.current.isInSetup
         status.cap = LineCapAnswer(standing.cap, wallMilliseconds: now())
         status.lineFaults = lineFaults
         if let partner = node.partner {

@@ -25,7 +25,8 @@ struct ImportPage: Page {
             let read = try await CardFile.read(file, kind: kind.isEmpty ? nil : kind, for: visit)
             try ImportTotals(visit: visit).check(read)
             // The clerk sees what is left out before anything is registered.
-            let isCheck = visit.field("do") == "check" || read.remarks.haveOmissions
+            let omissions = read.remarks.omissions(skippedSheets: read.skippedSheets)
+            let isCheck = visit.field("do") == "check" || !omissions.isEmpty
             let run = visit.imports.start(read, kind: kind.isEmpty ? nil : kind, isCheck: isCheck, for: visit)
             return .redirect(visit.link("import/" + run.key))
         } catch {

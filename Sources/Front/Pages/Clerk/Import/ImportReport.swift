@@ -28,7 +28,7 @@ struct ImportReport {
             ? .empty
             : "\(trouble)\(nextStep)\(repair?.section(hasSimilarRows: hasSimilarRows) ?? .empty)\(reasons)\(rows)"
         return .page(
-            title: run.fileName, "\(head)<div class=\"wide\">\(top)\(held)\(remarks)\(rest)\(skipped)</div>",
+            title: run.fileName, "\(head)<div class=\"wide\">\(top)\(held)\(remarks)\(skipped)\(rest)</div>",
             status: repair?.isRefused == true ? 422 : 200)
     }
 
@@ -40,10 +40,16 @@ struct ImportReport {
 
     // MARK: Progress
 
+    /// True for a checked file of which a registration would skip a part.
+    private var awaitsConsent: Bool {
+        run.isCheck && !run.remarks.omissions(skippedSheets: run.skippedSheets).isEmpty
+    }
+
     private var state: String {
         if present.isRunning { return visit(Self.running) }
         if present.taken > 0 { return visit(Self.taken) }
         if present.trouble != nil { return visit(Self.stopped) }
+        if awaitsConsent { return visit(Self.partlySkipped) }
         if run.isCheck { return visit(present.refused.isEmpty ? Self.allSound : Self.someWrong) }
         return visit(present.refused.isEmpty ? Self.complete : Self.someRefused)
     }
@@ -99,7 +105,7 @@ struct ImportReport {
         var parts: [HTML] = []
         let hasRows = present.taken == 0
         if hasRows, run.isCheck, present.sound > 0 {
-            parts.append(button("register", Self.registerSound, isFirst: true))
+            parts.append(button("register", awaitsConsent ? Self.registerRest : Self.registerSound, isFirst: true))
         }
         if hasRows, present.trouble != nil { parts.append(button("again", Self.goOn, isFirst: true)) }
         if !run.isCheck, present.trouble == nil, present.refused.count > 1 {
@@ -233,6 +239,12 @@ extension ImportReport {
     private static let refresh = Labels(en: "Refresh", kk: "Жаңарту", ru: "Обновить")
     private static let registerSound = Labels(
         en: "Register the valid rows", kk: "Дұрыс жолдарды тіркеу", ru: "Зарегистрировать верные строки")
+    private static let partlySkipped = Labels(
+        en: "Nothing was registered, because parts of the file would be skipped",
+        kk: "Ештеңе тіркелген жоқ, өйткені файлдың кей бөліктері алынбай қалар еді",
+        ru: "Ничего не зарегистрировано, потому что части файла были бы пропущены")
+    private static let registerRest = Labels(
+        en: "Skip these parts and register", kk: "Осы бөліктерсіз тіркеу", ru: "Зарегистрировать без этих частей")
     private static let goOn = Labels(en: "Continue", kk: "Жалғастыру", ru: "Продолжить")
     private static let sendAgain = Labels(
         en: "Retry the rejected rows", kk: "Қабылданбағандарын қайта жіберу", ru: "Отправить отклонённые ещё раз")

@@ -7,7 +7,8 @@ enum AboutOpenFigures {
         en: "About these figures", kk: "Бұл сандар туралы", ru: "Об этих цифрах")
 
     static func content(_ visit: Visit) -> HTML {
-        let parts: [HTML] = [source, rule, limit, places, files, revisions].map { head, text in
+        let parts: [HTML] = [source, standing, offences, periods, rule, limit, places, files, revisions].map {
+            head, text in
             "<section class=\"panel after-table\"><h2>\(visit(head))</h2><p>\(visit(text))</p></section>"
         }
         return "<div class=\"wide\"><div class=\"head\"><h1>\(visit(title))</h1></div>\(parts)</div>"
@@ -17,16 +18,75 @@ enum AboutOpenFigures {
         Labels(en: "Where they come from", kk: "Сандар қайдан алынған", ru: "Откуда они"),
         Labels(
             en: """
-                State agencies register each case on a card. A report counts the cards of its period. An order makes \
-                the report official: its number and date are shown above the figures.
+                State agencies register each case on a card. A report counts the cards of its period. An order \
+                publishes the report: its number and date are shown above the figures.
                 """,
             kk: """
                 Мемлекеттік органдар әр істі карточкамен тіркейді. Нысан өз кезеңінің карточкаларын санайды және акт \
-                негізінде ресми болады. Актінің нөмірі мен күні сандардың үстінде көрсетілген.
+                негізінде жарияланады. Актінің нөмірі мен күні сандардың үстінде көрсетілген.
                 """,
             ru: """
                 Государственные органы регистрируют каждый случай карточкой. Форма считает карточки своего периода и \
-                становится официальной по акту, номер и дата которого указаны над цифрами.
+                размещается по акту, номер и дата которого указаны над цифрами.
+                """)
+    )
+    private static let standing = (
+        Labels(en: "What they are", kk: "Бұл қандай сандар", ru: "Что это за цифры"),
+        Labels(
+            en: """
+                Each page says what its form is: official tables of an act, or Esep's own indicators. For an official \
+                form, this site shows Esep's summary indicators, counted by the same rules, and not the tables.
+                """,
+            kk: """
+                Әр бетте оның нысаны қандай екені жазылған: актінің ресми кестелері не жүйенің өз көрсеткіштері. Ресми \
+                нысан бойынша бұл сайтта кестелердің өзі емес, жүйенің сол ережелермен есептелген жиынтық \
+                көрсеткіштері берілген.
+                """,
+            ru: """
+                На каждой странице сказано, чем является её форма: официальными таблицами акта или собственными \
+                показателями системы. По официальной форме на этом сайте даны не сами таблицы, а сводные показатели \
+                системы, посчитанные по тем же правилам.
+                """)
+    )
+    private static let offences = (
+        Labels(en: "Registered offences", kk: "Тіркелген құқық бұзушылықтар", ru: "Зарегистрированные правонарушения"),
+        Labels(
+            en: """
+                An offence is removed from the count if its case ends on rehabilitating grounds, or a court finds that \
+                it did not happen. Duplicates do not count. Each offence counts under its gravest article, and \
+                attempted murder is not murder. Periods that are marked as filed under former rules count every \
+                registration, so their figures are higher.
+                """,
+            kk: """
+                Іс ақтайтын негіздер бойынша тоқтатылса не сот оқиғаның болмағанын анықтаса, құқық бұзушылық есептен \
+                шығарылады. Телнұсқалар саналмайды. Әр құқық бұзушылық ең ауыр бабы бойынша саналады, ал кісі өлтіруге \
+                оқталу кісі өлтіруге кірмейді. Бұрынғы ережелермен орналастырылған деп белгіленген кезеңдерде әр \
+                тіркеу саналған, сондықтан олардың сандары жоғары.
+                """,
+            ru: """
+                Правонарушение снимается с учёта, если дело прекращено по реабилитирующим основаниям или суд \
+                установил, что события не было. Дубликаты не считаются. Каждое правонарушение считается по самой \
+                тяжкой статье, а покушение на убийство не входит в убийства. В периодах с пометкой о прежних правилах \
+                посчитана каждая регистрация, поэтому их цифры выше.
+                """)
+    )
+    private static let periods = (
+        Labels(en: "Periods", kk: "Кезеңдер", ru: "Периоды"),
+        Labels(
+            en: """
+                Most periods are cumulative from 1 January. Do not add or subtract periods of offences: a later \
+                decision can remove an offence of an earlier month. A sum of money or a mean stays empty if the last \
+                month or quarter has fewer than 5 cases.
+                """,
+            kk: """
+                Кезеңдердің көбі 1 қаңтардан бастап өспелі қорытындымен саналады. Құқық бұзушылықтар бойынша \
+                кезеңдерді қоспаңыз және азайтпаңыз: кейінгі шешім бұрынғы айдың құқық бұзушылығын есептен шығаруы \
+                мүмкін. Соңғы айда не тоқсанда 5-тен аз іс болса, сома мен орташа мән көрсетілмейді.
+                """,
+            ru: """
+                Большинство периодов считается нарастающим итогом с 1 января. Не складывайте и не вычитайте периоды по \
+                правонарушениям: позднее решение может снять с учёта правонарушение прежнего месяца. Суммы и средние \
+                не указываются, если в последнем месяце или квартале меньше 5 дел.
                 """)
     )
     private static let rule = (
@@ -41,19 +101,20 @@ enum AboutOpenFigures {
                 No count is hidden, and no page names anybody in a case. But a reader who knows of a rare offence in a \
                 region can find it here as a 1. Rounding makes a count of persons uncertain, but does not make it \
                 secret: a reader who compares many tables, revisions or the counts of cases can narrow it down, at \
-                times to one value. An empty sum can follow from a total and its other parts.
+                times to one value. All sums are rounded, so a total gives only a range for an empty one.
                 """,
             kk: """
                 Бірде-бір сан жасырылмаған, іске қатысы бар адамдар аталмайды. Бірақ өңірдегі сирек құқық бұзушылықты \
                 білетін оқырман оны мұнда 1 деген сан ретінде таба алады. Дөңгелектеу адамдар санын құпия етпейді, тек \
                 шамамен көрсетеді: көп кестені, түзетулерді не істер санын салыстырып, оны нақтылауға, кейде дәл \
-                табуға болады. Көрсетілмеген сома жиын мен қалған бөліктерден шығуы мүмкін.
+                табуға болады. Барлық сома дөңгелектенген, сондықтан жиыннан көрсетілмеген соманың тек аралығы \
+                шығады.
                 """,
             ru: """
                 Ни одно число не скрыто, участники дел не названы. Но читатель, который знает о редком правонарушении \
                 в регионе, найдёт его здесь как 1. Округление делает число лиц неточным, но не тайным: сравнивая \
-                много таблиц, пересмотры или число дел, его можно уточнить, иногда до одного значения. Неуказанную \
-                сумму бывает можно вычислить по итогу и остальным частям.
+                много таблиц, пересмотры или число дел, его можно уточнить, иногда до одного значения. Все суммы \
+                округлены, поэтому итог даёт для неуказанной суммы лишь диапазон.
                 """)
     )
     private static let places = (Labels(en: "Maps", kk: "Карталар", ru: "Карты"), SettlementBands.words)

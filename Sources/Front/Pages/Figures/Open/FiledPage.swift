@@ -20,14 +20,22 @@ struct FiledPage {
         let withdrawn: HTML = "<p class=\"warn\">\(visit(Self.withdrawn))</p>"
         // The act does not say whose data were missing, and their zeros must not read as "no cases".
         let counted = Set(report.figures.filter { Amount($0.value)?.unscaled ?? 0 != 0 }.map(\.territory))
-        let shown = report.withoutZerosOfMissingData
+        var shown = report.withoutZerosOfMissingData
+        let edition = visit.catalogue.edition(on: period.lastDay)
+        var rules: [String: PublicRule] = [:]
+        for head in (try? FormCounting(form: form, edition: edition, period: period).heads) ?? [] {
+            rules[head.code] = PublicRule(head, of: form, in: edition)
+        }
+        shown.markRoundedZeros(by: rules)
         let figures = Dictionary(grouping: shown.figures, by: \.indicator)
         let gaps: [HTML] = shown.gapMarks.map { "<p class=\"warn\">\(visit($0)).</p>" }
         let tables = form.indicators.compactMap { indicator in
             figures[indicator.code].map { table($0, indicator.labels[visit.language], counted: counted, visit) }
         }
+        let declaration = FormDeclaration(form, from: period.firstDay, isFormerCount: report.isFormerCount)
         return """
             <div class="wide"><div class="head"><h1>\(title(visit))</h1></div><div class="known">\
+            <p>\(visit(declaration.siteWords))</p>\
             \(withdrawn, if: isWithdrawn)\(coverage(counted, visit))\(gaps)\(act(visit))\
             <p>\(visit(Self.dash))</p><p>\(visit(PublicRule.words))</p></div>\
             \(tables)</div>

@@ -3,10 +3,13 @@ import Reports
 
 /// Section of a public page for those who use its figures.
 extension FormView {
-    /// Day by which the next period is due; nil if the form is not in the official schedule.
+    /// Day by which the next period is due; nil if the form is not in the official schedule, or that period is out.
     var nextDue: Day? {
-        ReportSchedule.dueDay(of: figures.form, period: figures.period.next, calendar: figures.edition.calendar)
+        if let publishedThrough, publishedThrough >= following.lastDay { return nil }
+        return ReportSchedule.dueDay(of: figures.form, period: following, calendar: figures.edition.calendar)
     }
+
+    private var following: ReportPeriod { ReportSchedule.period(of: figures.form, after: figures.period.lastDay) }
 
     var publication: HTML {
         let title = visit(Labels(en: "Using the data", kk: "Пайдаланушыларға", ru: "Для работы с цифрами"))
@@ -21,7 +24,7 @@ extension FormView {
     }
 
     private var nextPeriod: String {
-        let next = visit.period(figures.period.next)
+        let next = visit.period(following)
         let day = nextDue.map(visit.day) ?? ""
         return visit(
             Labels(

@@ -104,16 +104,38 @@ struct OffencePages {
         return "<div class=\"panel\"><dl class=\"sums\">\(sums)</dl></div>"
     }
 
-    /// Says in which spans data of the territory are missing, and how many of its cards were held.
+    /// Says in which spans data of the territory are missing, how many of its cards were held, and which spans follow
+    /// former rules, lack their articles or differ from the present count.
     func gap(_ territory: String) -> HTML {
         let spans = years.spans.filter { !$0.isComplete(in: territory) }.map { visit($0.name) }
         let text = visit(Words.incomplete) + " " + spans.joined(separator: "; ") + "."
         let held = years.spans.flatMap(\.pieces).flatMap(\.held).filter { $0.territory == territory }
         let mark = CardCount.mark(ofHeld: held.reduce(into: []) { if !$0.contains($1) { $0.append($1) } })
-        let notes: [HTML] = [spans.isEmpty ? nil : text, mark.map { visit($0) + "." }].compactMap(\.self).map {
+        let notes: [HTML] = ([spans.isEmpty ? nil : text, mark.map { visit($0) + "." }].compactMap(\.self) + breaks).map
+        {
             "<p class=\"warn\">\($0)</p>"
         }
         return "\("<div class=\"known\">\(notes)</div>", if: !notes.isEmpty)"
+    }
+
+    private var breaks: [String] {
+        let lists = [
+            (Words.former, years.spans.filter(\.isFormerCount)),
+            (Words.noArticles, years.spans.filter { !$0.hasArticles }),
+        ]
+        let changes = years.spans.flatMap(\.pieces).compactMap(\.changeNote).reduce(into: [String]()) { notes, note in
+            if !notes.contains(visit(note)) { notes.append(visit(note)) }
+        }
+        let others = lists.filter { !$0.1.isEmpty }.map { words, spans in
+            visit(words) + " " + spans.map { visit($0.name) }.joined(separator: "; ") + "."
+        }
+        return others + changes
+    }
+
+    /// Statement of what the figures are. The notes name the spans that follow former rules.
+    var declaration: String {
+        let first = years.current.pieces.first?.period.firstDay
+        return visit(FormDeclaration(years.form, from: first, isFormerCount: years.current.isFormerCount).siteWords)
     }
 
     private var notes: HTML {
@@ -130,7 +152,8 @@ struct OffencePages {
     private var method: String {
         let population = years.populationDay.map { visit(Words.population(visit.day($0))) }
         let sentences = [
-            visit(Words.exact), visit(years.countsOnce ? GravestArticle.words : Words.underEach), visit(Words.absent),
+            declaration, visit(Words.exact), visit(years.countsOnce ? GravestArticle.words : Words.underEach),
+            years.spans.allSatisfy(\.hasArticles) ? visit(Words.absent) : nil,
             years.before == nil ? visit(Words.noYearBefore) : nil, population,
         ]
         return sentences.compactMap(\.self).joined(separator: " ")
@@ -185,7 +208,7 @@ struct OffencePages {
         }
         return OpenWorkbook.bytes(
             Paper(language: visit.language, title: figureName), heads: names + [visit(OpenWorkbook.remark)], rows: rows,
-            notes: [method])
+            notes: [method] + breaks)
     }
 
     // MARK: Names
@@ -196,18 +219,18 @@ struct OffencePages {
 
     private func name(of territory: String) -> String { FormTexts.territory(territory, visit).capitalizedFirst }
 
-    private func name(_ span: OffenceYears.Span) -> String { visit(span.name).capitalizedFirst }
+    private func name(_ span: OffenceYears.Span) -> String {
+        visit(span.name).capitalizedFirst + (span.isFormerCount ? " (\(visit(Words.formerMark)))" : "")
+    }
 
     private func name(ofArticle article: String) -> String {
         let labels = years.articles.code(article)?.labels ?? (article.isEmpty ? FinishedReport.notStated : nil)
         return (labels.map { visit($0) } ?? number(of: article)).capitalizedFirst
     }
 
-    /// Returns `Art. 188` for `CC-188`.
     private func number(of article: String) -> String {
         guard article.hasPrefix(years.articles.numberPrefix) else { return article }
-        let number = article.dropFirst(years.articles.numberPrefix.count)
-        return visit(Labels(en: "Art.\u{A0}\(number)", kk: "\(number)-бап", ru: "ст.\u{A0}\(number)"))
+        return visit(years.articles.numberLabels(of: article))
     }
 
     /// Returns nil for a code that cannot be the name of a file.
@@ -240,18 +263,26 @@ private enum Words {
         kk: "Жарияланған нысандарда бұл аумақтың деректері жоқ.",
         ru: "В опубликованных формах нет данных по этой территории.")
     static let incomplete = Labels(
-        en: "The true numbers may be higher. Data are missing, wholly or in part, for:",
-        kk: "Нақты сандар жоғары болуы мүмкін. Мына кезеңдердің деректері жоқ немесе толық емес:",
-        ru: "На деле числа могут быть больше. Данных нет или они неполные за периоды:")
+        en: "The true numbers may differ. Data are missing, wholly or in part, for:",
+        kk: "Нақты сандар өзгеше болуы мүмкін. Мына кезеңдердің деректері жоқ немесе толық емес:",
+        ru: "На деле числа могут быть другими. Данных нет или они неполные за периоды:")
     static let exact = Labels(en: "The counts are exact.", kk: "Сандар дәл берілген.", ru: "Числа точные.")
     static let underEach = Labels(
         en: "A case with several articles counts under each, and once in the total.",
         kk: "Бірнеше бабы бар іс әр бап бойынша, ал жиында бір рет саналады.",
         ru: "Дело с несколькими статьями считается по каждой из них, а в итоге один раз.")
     static let absent = Labels(
-        en: "An offence that is not listed has no registered case.",
-        kk: "Тізімде жоқ құқық бұзушылық тіркелмеген.", ru: "Правонарушения, которых нет в списке, не зарегистрированы."
-    )
+        en: "An offence that is not listed has no counted case.",
+        kk: "Тізімде жоқ құқық бұзушылық бойынша есепке алынған іс жоқ.",
+        ru: "По правонарушениям, которых нет в списке, учтённых дел нет.")
+    static let formerMark = Labels(en: "former rules", kk: "бұрынғы ережелер", ru: "прежние правила")
+    static let former = Labels(
+        en: "These periods were filed under former counting rules, and cannot be compared with the present count:",
+        kk: "Мына кезеңдер бұрынғы санау ережелерімен орналастырылған, оларды қазіргі есеппен салыстыруға болмайды:",
+        ru: "Эти периоды размещены по прежним правилам подсчёта и несопоставимы с нынешним счётом:")
+    static let noArticles = Labels(
+        en: "Only totals, without articles, are available for:",
+        kk: "Мына кезеңдер бойынша баптарсыз, тек жиындар бар:", ru: "Есть только итоги, без статей, за периоды:")
     static let noYearBefore = Labels(
         en: "The same months of the previous year are not published, so there is no comparison.",
         kk: "Алдыңғы жылдың осы айлары жарияланбаған, сондықтан салыстыру жоқ.",

@@ -4,7 +4,8 @@ import Reports
 
 /// Leading figure of a form by region and article, for this year and the years before.
 ///
-/// The counts are exact, so the placed periods of a year add up. No other figures are used: no act covers them.
+/// Only placed periods are used, because no act covers other figures. Exact counts of cards add up within a year.
+/// Counts by the state of an offence do not: a later decision can remove an offence of an earlier period.
 struct OffenceYears: Sendable {
     /// Counts of one placed period.
     struct Piece: Sendable {
@@ -16,6 +17,21 @@ struct OffenceYears: Sendable {
         /// Territories whose data are missing in part.
         var lacking: Set<String>
         var held: [CardCount] = []
+        /// True if the period was filed under former counting rules.
+        var isFormerCount = false
+        /// Note that the present count differs from the published one.
+        var changeNote: Labels?
+        /// True if the counts of consecutive periods of the same rules give those of their span.
+        var addsUp = true
+        /// Articles that the rules of the filing did not know.
+        var unknownArticles: Set<String> = []
+
+        /// Returns nil if the filing has no such count. Its breakdown is withheld if a recount differs from it.
+        func count(_ article: String?, in territory: String) -> Int64? {
+            guard let article, let total = totals[territory] else { return totals[territory] }
+            guard !unknownArticles.contains(article), total == 0 || counts[territory] != nil else { return nil }
+            return counts[territory]?[article] ?? 0
+        }
 
         var first: Int { period.firstDay.civil.month }
         var last: Int { period.lastDay.civil.month }
@@ -27,15 +43,19 @@ struct OffenceYears: Sendable {
         let months: ClosedRange<Int>
         let pieces: [Piece]
 
-        /// Returns nil if the territory has no data in any of the months.
+        /// Returns nil if the territory has no data in any of the months, or a filing lacks the article's count.
         ///
         /// - Parameter article: nil for all offences.
         func count(_ article: String?, in territory: String) -> Int64? {
-            let known = pieces.filter { $0.totals[territory] != nil }
-            guard !known.isEmpty else { return nil }
-            return known.reduce(0) { sum, piece in
-                sum + ((article.map { piece.counts[territory]?[$0] } ?? piece.totals[territory]) ?? 0)
-            }
+            let known = pieces.filter { $0.totals[territory] != nil }.map { $0.count(article, in: territory) }
+            return known.isEmpty || known.contains(nil) ? nil : known.reduce(0) { $0 + ($1 ?? 0) }
+        }
+
+        var isFormerCount: Bool { pieces.contains(where: \.isFormerCount) }
+
+        /// True if every total has its breakdown by article.
+        var hasArticles: Bool {
+            pieces.allSatisfy { piece in piece.totals.allSatisfy { $0.value == 0 || piece.counts[$0.key] != nil } }
         }
 
         /// Territories whose data are missing in some month.
@@ -86,7 +106,7 @@ struct OffenceYears: Sendable {
         let before = Self.span(current.months, of: years[current.year - 1] ?? [])
         (form, edition, figure) = (newest.form, newest.edition, newest.chosen)
         (self.articles, self.current, self.before) = (articles, current, before)
-        countsOnce = newest.form.indicators[0].countsGravestArticle(in: newest.edition)
+        countsOnce = !cut.overlaps || newest.form.indicators[0].countsGravestArticle(in: newest.edition)
         earlier = spans.dropFirst().prefix(Self.earlierYears).filter {
             $0.year != before?.year || $0.months != before?.months
         }
@@ -99,6 +119,12 @@ struct OffenceYears: Sendable {
 
     private static func piece(_ page: FormFigures, cut: String) -> Piece {
         var piece = Piece(period: page.period, lacking: Set(page.missing(in: page.chosen.code).map(\.territory)))
+        piece.isFormerCount = page.isFormerCount
+        piece.changeNote = page.changeNote
+        piece.addsUp = page.isFormerCount || !page.form.indicators[0].readsOffenceState
+        if page.isFormerCount, let rules = page.edition.offences {
+            piece.unknownArticles = Set(rules.articles.unfinished.values)
+        }
         piece.held = page.report.heldCards
         for place in piece.held.indices { piece.held[place].period = page.period.text }
         for territory in [page.whole] + page.territories {
@@ -124,8 +150,9 @@ struct OffenceYears: Sendable {
     private static func span(_ months: ClosedRange<Int>, of pieces: [Piece]) -> Span? {
         let fitting = pieces.filter { $0.first == months.lowerBound && $0.last <= months.upperBound }
         for piece in fitting.sorted(by: { $0.last > $1.last }) {
+            let alike = pieces.filter { piece.addsUp && $0.addsUp && $0.isFormerCount == piece.isFormerCount }
             let rest =
-                piece.last == months.upperBound ? [] : span(piece.last + 1...months.upperBound, of: pieces)?.pieces
+                piece.last == months.upperBound ? [] : span(piece.last + 1...months.upperBound, of: alike)?.pieces
             if let rest { return Span(year: piece.period.year, months: months, pieces: [piece] + rest) }
         }
         return nil
@@ -146,14 +173,17 @@ struct OffenceYears: Sendable {
     /// stands for cards without an article.
     func articles(in territory: String) -> [String] {
         let codes = Set(spans.flatMap(\.pieces).flatMap { ($0.counts[territory] ?? [:]).keys })
-        return codes.map { (count: current.count($0, in: territory) ?? 0, code: $0) }
+        let ranking = spans.first(where: \.hasArticles) ?? current
+        return codes.map { (count: ranking.count($0, in: territory) ?? 0, code: $0) }
             .sorted { ($1.count, $0.code) < ($0.count, $1.code) }.map(\.code)
     }
 
     /// Returns the change against the same months of the year before, in percent. Missing data would look like a
-    /// change, so both years must be complete. The whole country can lack the same territories in both.
+    /// change, so both years must be complete. The whole country can lack the same territories in both. Other counting
+    /// rules would look like a change, too.
     func change(_ article: String?, in territory: String) -> Amount? {
-        guard let before, let now = current.count(article, in: territory),
+        guard let before, before.isFormerCount == current.isFormerCount,
+            let now = current.count(article, in: territory),
             let then = before.count(article, in: territory),
             territory == Self.nation
                 ? current.lacking == before.lacking

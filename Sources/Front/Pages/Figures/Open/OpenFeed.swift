@@ -17,7 +17,8 @@ enum OpenFeed {
             return """
                 <entry><id>\(id(visit)):\(path)</id><title>\(table.title)</title>\
                 <updated>\(updated)</updated><link href="\(path).html"/>\
-                <summary>\(summary(table.revisions.last, visit))</summary></entry>
+                <summary>\(summary(table.revisions.last, visit))</summary>\
+                <content>\(table.declaration.text)</content></entry>
 
                 """
         }

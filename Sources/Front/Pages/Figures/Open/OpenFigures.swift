@@ -16,6 +16,15 @@ extension FormFigures {
             return SettlementBand(settlement: settlement, indicator: part.indicator, lowest: lowest.unscaled)
         }
         report.parts.removeAll { cuts.contains($0.cut) }
+        report.markRoundedZeros(by: rules)
+    }
+
+    /// Note with the name of the period, for other pages that show its figures; nil if the present count equals them.
+    var changeNote: Labels? {
+        guard let words = report.sincePublication.flatMap(PublishedChange.init)?.words else { return nil }
+        let name = PeriodWords.name(period)
+        func note(_ language: Language) -> String { "\(name[language].capitalizedFirst). \(words[language])." }
+        return Labels(en: note(.en), kk: note(.kk), ru: note(.ru))
     }
 
     /// Returns true if a percentage of this value may be shown. One of a few rounded persons would mislead.
@@ -26,6 +35,7 @@ extension FormFigures {
     /// Figures for the public site, which stay the same while the log of the centre grows.
     var forSite: FormFigures {
         var open = self
+        open.report.declaration = declaration.onSite(in: .en)
         open.report.freshness = []
         open.report.sections = []
         open.report.position = 0
@@ -33,7 +43,7 @@ extension FormFigures {
         open.report.openQuestions = nil
         // The figures equal the filed ones, and the note of the act says if records were unread then.
         open.report.unreadRecords = nil
-        open.report.refusedTerritories = []
+        (open.report.refusedTerritories, open.report.closingTerritories) = ([], [])
         // Breakdowns without a list of codes have texts that clerks have typed.
         let listed = Set(
             heads.flatMap { head in head.cuts.filter { $0.codeList != nil }.map { [head.code, $0.name] } })
@@ -56,13 +66,15 @@ extension FormFigures {
         guard language != .en else { return self }
         var own = self
         own.report.name = form.labels[language]
+        own.report.declaration = declaration.onSite(in: language)
         let names = Dictionary(heads.map { ($0.code, $0.labels[language]) }, uniquingKeysWith: { first, _ in first })
         for place in report.figures.indices {
             own.report.figures[place].label = names[report.figures[place].indicator] ?? ""
         }
         for (place, part) in report.parts.enumerated() {
             own.report.parts[place].label = names[part.indicator] ?? ""
-            own.report.parts[place].codeLabel = cut(of: part)?.labels(of: part.code, in: edition)[language] ?? part.code
+            own.report.parts[place].codeLabel =
+                cut(of: part).map { labels(of: part.code, in: $0)[language] } ?? part.code
         }
         for (place, source) in report.missing.enumerated() where source.isTerritory {
             own.report.missing[place].name = edition.region(source.code)?.labels[language] ?? source.code
@@ -75,6 +87,8 @@ extension FormFigures {
     ///
     /// - Parameter pages: figures of all public pages of the form.
     mutating func addHistory(from pages: [FormFigures]) {
+        // Other counting rules would look like a change.
+        let pages = pages.filter { $0.isFormerCount == isFormerCount }
         if let before = pages.first(where: { $0.period == period.yearBefore }) {
             var history = before.report
             history.parts = []
@@ -92,7 +106,7 @@ extension FormFigures {
         for page in pages where page.incomplete(in: chosen.code).isSubset(of: incomplete(in: chosen.code)) {
             values[page.period] = page.value(chosen.code, page.whole)
         }
-        let periods = ReportSeries(Trend.first(of: period).text + ".." + period.text)?.periods ?? []
+        let periods = Trend.shown(upTo: period, in: form)
         // A chart of one point says nothing.
         if periods.count(where: { values[$0] != nil }) > 1 {
             var history = report
@@ -104,6 +118,18 @@ extension FormFigures {
             }
             series = history
         }
+        let charted = series == nil ? [] : periods.filter { $0 != period && values[$0] != nil }
+        historyNotes = pages.filter { $0.period == period.yearBefore || charted.contains($0.period) }
+            .compactMap(\.changeNote)
         readFigures()
+    }
+}
+
+extension ReportRunAnswer {
+    /// Replaces a rounded 0 in the note on missing cards, because it can stand for one or two persons.
+    mutating func markRoundedZeros(by rules: [String: PublicRule]) {
+        for (place, figure) in figures.enumerated() where figure.counted == "0" && rules[figure.indicator] != .exact {
+            figures[place].counted = rules[figure.indicator] == .rounded ? "< 5" : nil
+        }
     }
 }

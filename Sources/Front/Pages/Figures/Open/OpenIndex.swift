@@ -33,7 +33,8 @@ struct OpenIndex {
         let folder = years.form.key + "/"
         return """
             <div class="head"><h1>\(visit(Self.question))</h1>\
-            <p>\(pages.figureName), \(visit(years.current.name)).</p></div>\(pages.gap(OffenceYears.nation))\
+            <p>\(pages.figureName), \(visit(years.current.name)). \(pages.declaration)</p></div>\
+            \(pages.gap(OffenceYears.nation))\
             <nav class="panel" aria-label="\(visit(Self.question))">\(pages.regionLinks(from: folder))</nav>\
             \(pages.table(of: OffenceYears.nation, from: folder, most: Self.mostFrequent))
             """
@@ -50,8 +51,10 @@ struct OpenIndex {
                 """
         }
         let offences: HTML = "<p><a href=\"\(key)/regions/\(OffenceYears.nation).html\">\(visit(Self.offences))</a></p>"
+        let declaration = visit(FormDeclaration(entry.form).siteWords)
         return """
             <section class="panel after-table"><h2>\(FormTexts.name(of: entry.form, visit.language))</h2>\
+            <p class="note">\(declaration)</p>\
             \(offences, if: entry.offences != nil)\(lists)</section>
             """
     }

@@ -27,6 +27,8 @@ package struct OpenSite: Sendable {
     package private(set) var wholeFolders: [String] = []
     /// Forms that were not asked for, and have only their filed counts.
     package private(set) var unnamedForms: [String] = []
+    /// Last day of the newest period of each form.
+    private var publishedThrough: [String: Day] = [:]
     private let terms: OpenTerms
     private let node: any Asking
     private let catalogue: Catalogue
@@ -49,7 +51,7 @@ package struct OpenSite: Sendable {
         var pages: [[FormFigures]] = []
         var entries: [OpenIndex.Entry] = []
         for (key, periods) in try await placed(asksForms: !forms.isEmpty) {
-            let isNamed = forms.contains(key)
+            let isNamed = forms.contains { catalogue.formKey($0) == key }
             var own: [FormFigures] = []
             var shown: [(form: Form, period: ReportPeriod)] = []
             for period in periods {
@@ -61,6 +63,7 @@ package struct OpenSite: Sendable {
                     shown.append((page.form, period))
                 }
             }
+            publishedThrough[key] = shown.first?.period.lastDay
             if !own.isEmpty { pages.append(own) }
             if let form = shown.first?.form {
                 entries.append(
@@ -177,7 +180,9 @@ package struct OpenSite: Sendable {
     /// Adds the page and the data of a form.
     private mutating func add(_ open: FormFigures, _ language: Language) -> OpenTable {
         let visit = visit(language)
-        let view = FormView(visit: visit, figures: open, isPublic: true, terms: terms)
+        let view = FormView(
+            visit: visit, figures: open, isPublic: true, terms: terms, publishedThrough: publishedThrough[open.form.key]
+        )
         let name = "\(open.form.key)/\(open.period.text)"
         let title = view.title + ", " + visit.period(open.period)
         add(name + ".html", Self.document(title, view.page, name + ".html", visit), language)

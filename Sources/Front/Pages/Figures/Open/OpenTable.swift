@@ -50,9 +50,10 @@ struct OpenTable: Sendable {
         var content: Content
         /// True if data of the territory are missing in part.
         var isIncomplete: Bool
+        var isFormerCount: Bool
 
-        /// Code for the reason why there is no number, or why it can still change; nil for any other number.
-        var status: String? { content.status ?? (isIncomplete ? "P" : nil) }
+        /// Code for the reason why a number is absent, follows former rules, or can still change; otherwise nil.
+        var status: String? { content.status ?? (isFormerCount ? "D" : isIncomplete ? "P" : nil) }
     }
 
     /// Takes the place of a value in whole figures (SDMX).
@@ -69,12 +70,13 @@ struct OpenTable: Sendable {
     let edition: Day
     /// Day of the act by which the figures are official.
     let placed: Day
-    /// Day by which the next period is due; nil if the form is not in the official schedule.
+    /// Day by which the next period is due; nil if the form is not in the official schedule, or that period is out.
     let nextDue: Day?
     let terms: OpenTerms
     /// Filings of the table with the figures that they changed, oldest first.
     let revisions: [ReportRunAnswer.Placing]
-    /// Sentences that say which records count, which figures are rounded, and which data are missing.
+    let declaration: ReportDeclaration
+    /// Sentences that say what the table is, which records count, which figures are rounded, and what is missing.
     let method: String
     let indicators: [Indicator]
     /// The whole country, then its territories.
@@ -107,7 +109,9 @@ struct OpenTable: Sendable {
         nextDue = view.nextDue
         terms = view.terms
         revisions = figures.report.placed
-        method = ([view.countingRule, view.visit(PublicRule.words)] + view.gaps(most: .max))
+        declaration = figures.declaration.onSite(in: view.visit.language)
+        let heading = [declaration.text] + (figures.periodNote.map { [view.visit($0)] } ?? [])
+        method = (heading + [view.countingRule, view.visit(PublicRule.words)] + view.gaps(most: .max))
             .joined(separator: " ")
         self.indicators = indicators
         self.territories = territories
@@ -122,7 +126,7 @@ struct OpenTable: Sendable {
                 Cell(
                     indicator: indicator, territory: territory,
                     content: Self.content(of: indicator.name.code, territory.code, in: figures),
-                    isIncomplete: incomplete.contains(territory.code))
+                    isIncomplete: incomplete.contains(territory.code), isFormerCount: figures.isFormerCount)
             }
         }
         let cuts = figures.chosen.cuts.filter { $0.codeList != nil }.map { Self.cut($0, in: figures) }
@@ -133,7 +137,7 @@ struct OpenTable: Sendable {
                 return Cell(
                     indicator: indicators[0], territory: territories[0], part: (cut: cut.name, value: value),
                     content: Amount(part.value).map(Content.number) ?? .missing,
-                    isIncomplete: !missing.isEmpty)
+                    isIncomplete: !missing.isEmpty, isFormerCount: figures.isFormerCount)
             }
         }
     }
@@ -144,14 +148,14 @@ struct OpenTable: Sendable {
         // Records can have codes of an earlier edition.
         for part in figures.parts(head.name) where !part.code.isEmpty {
             guard !values.contains(where: { $0.code == part.code }) else { continue }
-            values.append(Name(code: part.code, labels: Labels(en: part.code, kk: part.code, ru: part.code)))
+            values.append(Name(code: part.code, labels: figures.labels(of: part.code, in: head)))
         }
         return Cut(name: Name(code: head.name, labels: head.labels), values: values + [notStated])
     }
 
     private static func content(of indicator: String, _ territory: String, in figures: FormFigures) -> Content {
         if let amount = figures.value(indicator, territory) { return .number(amount) }
-        let needsCases = figures.rules[indicator] == .sum || figures.rules[indicator] == .shareOfPersons
+        let needsCases = figures.rules[indicator]?.isAmount == true || figures.rules[indicator] == .shareOfPersons
         return needsCases && !figures.incomplete.contains(territory) ? .tooFew : .missing
     }
 
@@ -160,6 +164,7 @@ struct OpenTable: Sendable {
         var facts: [JSONValue.Member] = [
             .init("form", .string(form.code)), .init("period", .string(period.text)),
             .init("edition", .string(edition.text)), .init("revisions", .values(revisions)),
+            .init("declaration", declaration.json),
         ]
         if let nextDue { facts.append(.init("next_due", .string(nextDue.text))) }
         if !terms.contact.isEmpty { facts.append(.init("contact", .string(terms.contact))) }

@@ -112,11 +112,15 @@ enum SDMXStructure {
             labels: Labels(
                 en: "No cases or no data", kk: "Оқиғалар не деректер жоқ", ru: "Нет случаев или нет данных")),
         .init(code: "P", labels: FormView.isIncomplete),
+        .init(
+            code: "D",
+            labels: Labels(
+                en: "Counted under former rules", kk: "Бұрынғы ережелермен саналған",
+                ru: "Посчитано по прежним правилам")),
     ]
     private static let frequencyLabels = Labels(en: "Frequency", kk: "Жиілігі", ru: "Периодичность")
     private static let statusLabels = Labels(
-        en: "Reason for a missing or incomplete number", kk: "Санның болмау не толық болмау себебі",
-        ru: "Причина отсутствия или неполноты числа")
+        en: "Status of the number", kk: "Санның мәртебесі", ru: "Статус числа")
 
     // MARK: Elements
 

@@ -15,6 +15,7 @@ struct QueryForm {
             let found = visit.catalogue.find(on: visit.today) { edition in edition.kind(code).map { ($0, edition) } }
             guard let (kind, edition) = found else { return [] }
             return QueryField.all(of: kind).filter { visit.may(.showRecord) || !$0.isFreeText(of: kind, in: edition) }
+                + QueryField.derived(of: kind, in: edition, on: visit.today)
         }
         (self.visit, self.request, self.fields) = (visit, request, fields(of: request.kind))
         conditionFields = choices(self.fields)
@@ -66,13 +67,14 @@ struct QueryForm {
             Периоды: 2026, 2026-03 или 2026-03-01..2026-04-15. Значения: коды или названия через запятую либо \
             диапазон, например 188..194. Пустое значение находит карточки без этого поля.
             """)
-        return """
+        let forms: HTML = """
             <form class="ask-line query" method="get" action="\(action)">\(kind)\
             <button class="button">\(text("New query", "Жаңа сұрау", "Новый запрос"))</button></form>\
             <form class="panel query" method="get" action="\(action)#result">\
             <input type="hidden" name="kind" value="\(request.kind)">\(periods)\(conditions)\(groups)\(more)\
             <p class="note">\(hint)</p><p><button class="button first">\(visit(FormTexts.show))</button></p></form>
             """
+        return visit.offering(forms, needing: [.runQuery])
     }
 
     private var periods: HTML {

@@ -42,6 +42,22 @@ struct QueryView {
             rows: rows, foot: "<tr>\(name, if: !answer.groups.isEmpty)\(cells(answer.total))\(end)</tr>")
     }
 
+    /// The request whose cards the rows link to. The days of a row must not become the day of the offences' states.
+    private var listed: QueryRequest {
+        let edition = visit.catalogue.edition(on: visit.today)
+        guard request.period == nil || request.date != nil, request.kind == edition.offences?.kind else {
+            return request
+        }
+        let day = QueryField.accounted.name
+        let names = request.by + request.where.compactMap { QueryCondition($0)?.field }
+        guard names.contains(where: { OffenceFact(rawValue: $0) != nil }),
+            request.by.contains(where: { $0 == day || FactBucket(rawValue: $0) != nil })
+        else { return request }
+        var listed = request
+        listed.where.append("\(day)<=\(visit.today.text)")
+        return listed
+    }
+
     private func cells(_ row: QueryAnswer.Row) -> [HTML] {
         answer.figures.map { figure in
             let amount = Amount(row[figure.name])
@@ -49,7 +65,7 @@ struct QueryView {
                 switch figure.name {
                 case "change", "percent": FormView.coloured(amount, visit)
                 case "rate", "share": "\(visit.amount(amount))"
-                default: request.cards(of: row, isCompared: figure.name == "compared").linked(amount, visit)
+                default: listed.cards(of: row, isCompared: figure.name == "compared").linked(amount, visit)
                 }
             return "<td>\(row.sign(of: figure.name))\(content)</td>"
         }
@@ -99,8 +115,8 @@ struct QueryView {
     }
 
     private var map: HTML {
-        guard let group = answer.groups.firstIndex(where: { ["territory", "region", "settlement"].contains($0.name) })
-        else { return .empty }
+        let places = ["territory", "region", "settlement"] + [OffenceFact.office, .firstOffice].map(\.rawValue)
+        guard let group = answer.groups.firstIndex(where: { places.contains($0.name) }) else { return .empty }
         let edition = visit.catalogue.edition(on: visit.today)
         let circles = sums("value", by: group).compactMap { code, amount -> RegionMap.Circle? in
             guard let place = Int64(code).flatMap(edition.settlement) ?? edition.capital(of: code) else { return nil }

@@ -1,0 +1,35 @@
+package import Records
+
+/// An officer's cancellation of a card that its sender has signed. It waits for a supervisor.
+///
+/// It is stored as a correction without effect, with a mark. So the card counts at every node, also offline and in an
+/// older version. The supervisor's confirmation is an ordinary cancellation, and a restoration is the rejection.
+package enum HeldCancellation {
+    package static let code = "R373"
+
+    /// Sentinel places, used by no value. An entry replaces the first one in the opening to ask for the cancellation. A
+    /// restoration replaces the second one in the opening, and in each request that it ends.
+    package static let (placeOfRequest, placeOfEnd) = (UInt16.max - 5, UInt16.max - 6)
+}
+
+extension DocumentEntry {
+    package var asksForCancellation: Bool { !entries(markedAt: HeldCancellation.placeOfRequest).isEmpty }
+
+    /// True if the entry restores its record, or rejects a held cancellation.
+    package var undoesCancellation: Bool { !entries(markedAt: HeldCancellation.placeOfEnd).isEmpty }
+
+    fileprivate func entries(markedAt place: UInt16) -> [LogAddress] {
+        guard act == .correct else { return [] }
+        return writes.filter { $0.field == RecordField.cancelled }.flatMap(\.replaces).filter { $0.place == place }
+            .map(\.at)
+    }
+}
+
+extension Array where Element: OpenedDocument {
+    /// The requests of one record that no restoration has ended. They are held unless the record is cancelled.
+    package var cancellationRequests: [Element] {
+        guard contains(where: \.entry.asksForCancellation) else { return [] }
+        let ended = Set(resolvingNames.flatMap { $0.entry.entries(markedAt: HeldCancellation.placeOfEnd) })
+        return filter { $0.entry.asksForCancellation && !ended.contains($0.at) }
+    }
+}
