@@ -33,6 +33,15 @@ struct PeerMessageTests {
         #expect(try Message(decoding: Message.peer(.state(failed)).encoded()) == .peer(.state(failed)))
     }
 
+    @Test func theConditionOfAMemberAndTheRewriteTurnReadBack() throws {
+        var state = PeerState(replica: 2, name: "centre-2", address: "h:1", applied: 40, term: 2, leader: 2)
+        state.report = NodeReport(freeBytes: 1 << 33, certificateEnd: 1_791_000_000, backup: .init(milliseconds: 7))
+        state.report?.lacksChecksums = true
+        state.awaitsRewrite = true
+        state.rewriteTurn = 3
+        #expect(try Message(decoding: Message.peer(.state(state)).encoded()) == .peer(.state(state)))
+    }
+
     @Test(arguments: [UpgradeState.current, .pending(after: 0), .pending(after: 879), .behind])
     func theUpgradeStateOfANodeReadsBack(upgrade: UpgradeState) throws {
         var state = PeerState(replica: 2, name: "centre-2", address: "h:1", applied: 900, term: 2, leader: 1)

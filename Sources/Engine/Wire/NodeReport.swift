@@ -1,5 +1,5 @@
-/// Condition of a territory's node, for the operators of the centre. The node sends it after the welcome, and again
-/// after a noticeable change. Release and level are in the greeting.
+/// Condition of a node, for the operators of the centre. A territory sends it after the welcome, and again after a
+/// noticeable change. A member of the centre sends it in its `PeerState`. Release and level are in the greeting.
 package struct NodeReport: Hashable, Sendable {
     /// Result of a task that operators repeat, such as a backup.
     package struct Outcome: Hashable, Sendable {
@@ -60,6 +60,8 @@ package struct NodeReport: Hashable, Sendable {
     package var oneCopySince: UInt64 = 0
     /// Time of the oldest backup of the node's keys that still exists, in Unix milliseconds; 0 if there is none.
     package var oldestKeysMilliseconds: UInt64 = 0
+    /// True if a database of the node has no page checksums yet.
+    package var lacksChecksums = false
 
     package init(
         freeBytes: UInt64, certificateEnd: UInt64, backup: Outcome = Outcome(), rehearsal: Outcome = Outcome(),
@@ -101,6 +103,7 @@ extension NodeReport: WireMessage {
         try coder.value(9, &oneCopySince, "time")
         try coder.value(10, &oldestKeysMilliseconds, "time")
         try coder.check(max(oneCopySince, oldestKeysMilliseconds) <= Self.latest, .outOfRange("time"))
+        try coder.value(11, &lacksChecksums, "checksums")
     }
 
     /// Latest time that a report can name, in Unix milliseconds: the year 9999. Later ones cannot be written as a date.

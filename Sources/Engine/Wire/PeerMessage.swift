@@ -86,6 +86,12 @@ package struct PeerState: Hashable, Sendable {
     /// Index of the last committed `BatchRejection`; 0 if none.
     package var lastRejection: LogIndex = 0
     package var upgrade = UpgradeState.current
+    /// Disk, certificate and backup of the node; nil if the node does not report them.
+    package var report: NodeReport?
+    /// True if the node has files without page checksums, and could stop now to rewrite them.
+    package var awaitsRewrite = false
+    /// Member that may stop now to rewrite its files. Only the leader's value counts.
+    package var rewriteTurn: ReplicaID?
 
     package init(
         replica: ReplicaID, name: String, address: String, applied: LogIndex, term: Term, leader: ReplicaID?,
@@ -241,6 +247,9 @@ extension PeerState: StrictMessage {
         try coder.value(22, &failedBatch, "failed batch")
         try coder.value(23, &lastRejection, "rejection")
         try upgrade.code(&coder, pending: 24, behind: 25)
+        try coder.value(30, &report, "report")
+        try coder.value(31, &awaitsRewrite, "rewrite")
+        try coder.value(32, &rewriteTurn, "rewrite turn")
     }
 }
 
