@@ -1,6 +1,7 @@
 import Law
 
-/// Last known condition of a territory's node: member `report` of a territory. It stays while the node has no line.
+/// Condition of a node: member `report` of a territory or of a member of the centre. The report of a territory stays
+/// while the node has no line.
 package struct NodeReportAnswer: PlainAnswer, DescribedValue {
     package static let schema = Schema("NodeReport", Self.self)
 
@@ -42,6 +43,8 @@ package struct NodeReportAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var copies: UInt64?
     /// Time since which `copies` is 1.
     @OptionalMember package var oneCopySince: String?
+    /// True if a database of the node has no page checksums yet.
+    @OptionalMember package var lacksChecksums: Bool = false
 
     package init(at: String, release: String, highestLevel: UInt64) {
         self.at = at

@@ -60,11 +60,14 @@ package struct MemberAnswer: PlainAnswer {
     @OptionalMember package var upgrade: UpgradeStage?
     /// Fault of the member and the remedy; absent if there is none.
     @OptionalMember package var trouble: String?
+    /// Disk, version, certificate and backup; absent if they are unknown, because the member is not connected.
+    @OptionalMember package var report: NodeReportAnswer?
 
     package init(
         name: String, role: String, state: String, applied: UInt64, highestLevel: UInt64? = nil,
-        upgrade: UpgradeStage? = nil, trouble: String? = nil
+        upgrade: UpgradeStage? = nil, trouble: String? = nil, report: NodeReportAnswer? = nil
     ) {
+        self.report = report
         self.upgrade = upgrade
         self.trouble = trouble
         self.name = name

@@ -83,6 +83,15 @@ extension TerritoryAnswer {
 }
 
 extension [TerritoryAnswer] {
+    /// The nodes in the order of a status: those whose cards do not arrive first, then those with the largest backlog.
+    package var urgentFirst: [TerritoryAnswer] {
+        sorted { first, second in
+            if first.flow != second.flow { return first.flow > second.flow }
+            let (backlog, otherBacklog) = (first.backlog ?? 0, second.backlog ?? 0)
+            return backlog != otherBacklog ? backlog > otherBacklog : first.territory < second.territory
+        }
+    }
+
     /// True if the list has another node of the same territory. The code alone then names no node.
     package func hasSibling(of one: TerritoryAnswer) -> Bool { count { $0.territory == one.territory } > 1 }
 
