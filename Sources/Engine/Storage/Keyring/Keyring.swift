@@ -9,7 +9,9 @@ package import Vault
 /// call returns. The only personal data are in requests that wait for a second officer. No copy of the store contains a
 /// key. Keys have backups of their own (`image`). All methods may be called from any thread and block it.
 package final class Keyring: Sendable {
-    let file: DatabaseFile
+    var file: DatabaseFile { openFile.withLock { $0 } }
+    private let openFile: Mutex<DatabaseFile>
+    private let fileOwner: FileOwner
     /// Number of key deletions, and number of those whose bytes have left the file and its log.
     private let erasing = Mutex((destroyed: 1, erased: 0))
     private let epoch: EpochKey
@@ -29,10 +31,8 @@ package final class Keyring: Sendable {
         self.draw = draw
         let epoch = try Keyring.openSlot(slot, keyring: path, secret: secret, cost: cost, draw: draw)
         self.epoch = epoch
-        let file = try DatabaseFile(
-            path: path, schema: Keyring.schema, owner: owner, durability: .durable, erasing: true,
-            isReadOnly: isReadOnly)
-        self.file = file
+        fileOwner = owner
+        openFile = Mutex(try Keyring.openDatabase(path, owner: owner, isReadOnly: isReadOnly))
         do throws(StorageError) {
             // An earlier process may have ended before it emptied its log.
             try eraseDestroyed()
@@ -41,8 +41,25 @@ package final class Keyring: Sendable {
         }
     }
 
+    private static func openDatabase(
+        _ path: String, owner: FileOwner, isReadOnly: Bool
+    ) throws(StorageError) -> DatabaseFile {
+        try DatabaseFile(
+            path: path, schema: Keyring.schema, owner: owner, durability: .durable, erasing: true,
+            isReadOnly: isReadOnly)
+    }
+
     package func close() throws(StorageError) {
         try file.close()
+    }
+
+    /// Closes the file while `body` replaces it, and opens it again. No other thread may use the keyring meanwhile.
+    package func whileClosed<Result>(_ body: () -> Result) throws(StorageError) -> Result {
+        try close()
+        let result = body()
+        let reopened = try Keyring.openDatabase(file.path, owner: fileOwner, isReadOnly: false)
+        openFile.withLock { $0 = reopened }
+        return result
     }
 
     /// Number of the epoch key that encrypts the rows.
