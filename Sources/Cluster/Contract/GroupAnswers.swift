@@ -18,6 +18,8 @@ package struct GroupMemberAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var upgrade: UpgradeStage?
     /// Fault of the member and the remedy; absent if there is none.
     @OptionalMember package var trouble: String?
+    /// Disk, version, certificate and backup; absent if they are unknown, because the member is not connected.
+    @OptionalMember package var report: NodeReportAnswer?
 
     package init(
         name: String, number: UInt64, address: String, role: String, state: String, applied: UInt64, behind: UInt64?,

@@ -83,13 +83,18 @@ extension TerritoryAnswer {
 }
 
 extension [TerritoryAnswer] {
-    /// The nodes in the order of a status: those whose cards do not arrive first, then those with the largest backlog.
+    /// The nodes in the order of a status: territories whose cards do not arrive first, then those with the largest
+    /// backlog. The nodes of one territory stay together, in their order.
     package var urgentFirst: [TerritoryAnswer] {
-        sorted { first, second in
-            if first.flow != second.flow { return first.flow > second.flow }
-            let (backlog, otherBacklog) = (first.backlog ?? 0, second.backlog ?? 0)
-            return backlog != otherBacklog ? backlog > otherBacklog : first.territory < second.territory
+        func urgency(_ nodes: [TerritoryAnswer]) -> (TerritoryAnswer.Flow, TerritoryAnswer.Flow, UInt64) {
+            let flows = nodes.map(\.flow).filter { $0 != .closed }
+            return (flows.max() ?? .closed, flows.min() ?? .closed, nodes.compactMap(\.backlog).max() ?? 0)
         }
+        let territories = Dictionary(grouping: self, by: \.territory).sorted { first, second in
+            let (one, other) = (urgency(first.value), urgency(second.value))
+            return one == other ? first.key < second.key : one > other
+        }
+        return territories.flatMap(\.value)
     }
 
     /// True if the list has another node of the same territory. The code alone then names no node.
