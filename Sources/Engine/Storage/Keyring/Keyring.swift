@@ -53,6 +53,8 @@ package final class Keyring: Sendable {
         try file.close()
     }
 
+    package var hasChecksums: Bool { file.hasChecksums }
+
     /// Closes the file while `body` replaces it, and opens it again. No other thread may use the keyring meanwhile.
     package func whileClosed<Result>(_ body: () -> Result) throws(StorageError) -> Result {
         try close()
