@@ -75,7 +75,7 @@ package struct CentreDirectoryTrust {
     }
 
     /// Numbers of the last known voters.
-    private func voters() throws(StorageError) -> Set<UInt64> {
+    func voters() throws(StorageError) -> Set<UInt64> {
         let log = try RaftStore(
             folder: directory.raftLog, owner: configuration.owner, applied: nil, use: .readOnly)
         let membership = log.stored(applied: 0).membership

@@ -75,7 +75,7 @@ package struct DirectoryMark {
     private var next: String { directory.place + ".next" }
 
     /// Returns the identity of a file, or nil if the file does not exist.
-    private static func place(of path: String) throws(StorageError) -> InodeMark? {
+    static func place(of path: String) throws(StorageError) -> InodeMark? {
         var place = InodeMark(inode: 0, born: 0, written: 0)
         guard esep_file_place(path, &place.inode, &place.born, &place.written) != 0 else { return place }
         guard SmallFile.exists(path) else { return nil }
