@@ -21,6 +21,8 @@ package struct OpenedFiles: Sendable {
     /// File of the operator's secret that this start was given. The file that `node.json` names can be closed to the
     /// node, because systemd passes the secret to a service as a credential.
     package let givenSecretFile: String?
+    /// Databases without page checksums. The list is empty before `StartRewrite` has run.
+    package let oldFiles: OldFiles
 
     /// Name of the search key in the keyring.
     package static let blindKeyName = "index"
@@ -36,8 +38,9 @@ package struct OpenedFiles: Sendable {
         guard directory.isInitialised else { throw .noNode(options.directory) }
         let lock = try NodeError.translated(DirectoryLock(directory: directory.root.path, isReadOnly: isReadOnly))
         if !isReadOnly, FileSystem(of: directory.root.path).copiesOnWrite { LogIndexMemory.leaveFiles() }
-        // An interrupted backup can have filled the disk.
+        // An interrupted backup or rewrite can have filled the disk.
         if !isReadOnly { directory.removeBackupCopy() }
+        if !isReadOnly { directory.removeRewriteRemains() }
         let configuration: NodeConfiguration
         do {
             configuration = try NodeConfiguration.load(directory)
@@ -63,7 +66,7 @@ package struct OpenedFiles: Sendable {
             return OpenedFiles(
                 directory: directory, configuration: configuration, lock: lock, keyring: keyring,
                 blind: BlindIndexKey(blind), awaitsKeys: awaitsKeys, waitsForAbsentVoters: options.waitsForAbsentVoters,
-                doesOwnWork: options.doesOwnWork, givenSecretFile: options.secretFile)
+                doesOwnWork: options.doesOwnWork, givenSecretFile: options.secretFile, oldFiles: OldFiles(directory))
         }
     }
 
