@@ -59,35 +59,44 @@ package struct NodeReporting: Sendable {
         }
     }
 
-    /// Outcome of the last rehearsal. A result that cannot be read counts as a failure.
-    private var rehearsal: NodeReport.Outcome {
-        do {
-            guard let note = try RehearsalNote.load(files.directory) else { return .init() }
-            return note.fault == nil ? .init(milliseconds: note.moment) : .init(hasFailedSince: true)
-        } catch {
-            return .init(hasFailedSince: true)
-        }
-    }
-
     package var report: NodeReport {
-        let last = LastBackup.load(files.directory)
-        let backup = last.restorable
-        var report = NodeReport(
-            freeBytes: DiskSpace.free(at: files.directory.root.path) ?? 0,
-            certificateEnd: certificate.identity.life.end,
-            backup: .init(
-                milliseconds: backup?.moment ?? 0, hasFailedSince: backups.answer.state == .failed || last.isKeyless),
-            rehearsal: rehearsal,
-            error: RecentMessages.shared.lastError.flatMap { message in
-                NodeReportAnswer.milliseconds(message.at).map {
-                    .init(milliseconds: UInt64(max(0, $0)), text: String(message.text.prefix(Self.errorLength)))
-                }
-            }, webCertificateEnd: HTTPSCertificate.shared.nearEnd, refused: refused.rows)
-        report.oldestKeysMilliseconds = last.oldestKeys
+        var report = NodeReport(files, certificate, backups)
+        report.error = RecentMessages.shared.lastError.flatMap { message in
+            NodeReportAnswer.milliseconds(message.at).map {
+                .init(milliseconds: UInt64(max(0, $0)), text: String(message.text.prefix(Self.errorLength)))
+            }
+        }
+        report.refused = refused.rows
         if let partner = node.partner {
             (report.copies, report.oneCopySince) = (UInt32(partner.copies), partner.oneCopySince ?? 0)
         }
         return report
+    }
+}
+
+extension NodeReport {
+    /// Collects the values that territories and members of the centre have in common.
+    init(_ files: OpenedFiles, _ certificate: OwnCertificate, _ backups: Backups) {
+        let last = LastBackup.load(files.directory)
+        self.init(
+            freeBytes: DiskSpace.free(at: files.directory.root.path) ?? 0,
+            certificateEnd: certificate.identity.life.end,
+            backup: .init(
+                milliseconds: last.restorable?.moment ?? 0,
+                hasFailedSince: backups.answer.state == .failed || last.isKeyless),
+            rehearsal: Self.lastRehearsal(in: files.directory), webCertificateEnd: HTTPSCertificate.shared.nearEnd)
+        oldestKeysMilliseconds = last.oldestKeys
+        lacksChecksums = !files.oldFiles.isEmpty
+    }
+
+    /// A result that cannot be read counts as a failure.
+    private static func lastRehearsal(in directory: NodeDirectory) -> Outcome {
+        do {
+            guard let note = try RehearsalNote.load(directory) else { return .init() }
+            return note.fault == nil ? .init(milliseconds: note.moment) : .init(hasFailedSince: true)
+        } catch {
+            return .init(hasFailedSince: true)
+        }
     }
 }
 
@@ -101,6 +110,7 @@ extension NodeReportAnswer {
     package init(_ report: NodeReport, release: String, level: Level, now: UInt64) {
         self.init(at: Moments.text(milliseconds: now), release: release, highestLevel: UInt64(level.number))
         diskFreeBytes = report.freeBytes
+        lacksChecksums = report.lacksChecksums
         certificateEnd = Moments.text(milliseconds: report.certificateEnd * 1_000)
         backup = Outcome(report.backup)
         rehearsal = Outcome(report.rehearsal)

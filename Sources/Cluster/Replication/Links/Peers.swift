@@ -186,6 +186,17 @@ package final class Peers: Sendable {
         return await reply.value()
     }
 
+    /// Returns the disk, version, certificate and backup of a member; nil if the member is disconnected.
+    package func report(of replica: ReplicaID) -> NodeReportAnswer? {
+        let now = SystemClock.wallMilliseconds
+        if replica == own.replica {
+            let report = state.withLock { $0.ownState }?().report
+            return report.map { NodeReportAnswer($0, release: Release.software, level: .newest, now: now) }
+        }
+        guard let report = lastState(of: replica)?.report, let greeting = newest(replica)?.greeting else { return nil }
+        return NodeReportAnswer(report, release: greeting.software, level: greeting.level, now: now)
+    }
+
     /// Returns the time of the last backup of a member's keys; nil if the member is disconnected.
     package func keysSaved(at replica: ReplicaID) -> UInt64? {
         if replica == own.replica { return state.withLock { $0.ownState }?().keysSavedMilliseconds }
