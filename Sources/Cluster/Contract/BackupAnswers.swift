@@ -43,15 +43,14 @@ package struct LastBackupAnswer: PlainAnswer, DescribedValue {
     }
 }
 
-/// Damage that SQLite's own check has found: member `damage` of `GET /v1/node`. The node makes no backup until it is
-/// mended.
+/// Damage in a database: member `damage` of `GET /v1/node`. No backup is made of a damaged store or keyring.
 package struct DamageAnswer: PlainAnswer, DescribedValue {
     package static let schema = Schema("Damage", Self.self)
 
     package var foundAt: String
     /// Name of the file in the node's directory.
     package var file: String
-    /// First finding in SQLite's words.
+    /// First finding, such as the number of a damaged page.
     package var finding: String
 
     package init(foundAt: String, file: String, finding: String) {

@@ -202,6 +202,8 @@ package struct ClusterCheckAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var failures: [String] = []
     /// Sentences that name the logs that the centre refuses. They are critical, but make no restart unsafe.
     @OptionalMember package var refusedLogs: [String] = []
+    /// Sentences that name the territories' nodes with a damaged file. They are critical, but make no restart unsafe.
+    @OptionalMember package var damagedNodes: [String] = []
     /// Sentences about work that the operators should do soon.
     @OptionalMember package var warnings: [String] = []
     /// Sentence with the number of territories whose cards do not arrive; absent if all arrive.
@@ -211,11 +213,11 @@ package struct ClusterCheckAnswer: PlainAnswer, DescribedValue {
 
     private enum CodingKeys: String, CodingKey {
         case leader, quorum, tolerated = "failures_tolerated", live, verdicts = "nodes", level, warnings, arrivals
-        case failures, lenientSettings, refusedLogs, outage
+        case failures, lenientSettings, refusedLogs, damagedNodes, outage
     }
 
     /// Critical problems, the worst first.
-    package var critical: [String] { [outage].compactMap(\.self) + refusedLogs }
+    package var critical: [String] { [outage].compactMap(\.self) + refusedLogs + damagedNodes }
 
     /// Warnings that `critical` does not repeat.
     package var otherWarnings: [String] { warnings.filter { $0 != outage } }

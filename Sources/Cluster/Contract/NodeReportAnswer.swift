@@ -45,6 +45,8 @@ package struct NodeReportAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var oneCopySince: String?
     /// True if a database of the node has no page checksums yet.
     @OptionalMember package var lacksChecksums: Bool = false
+    /// Name of a database in which the node has found damage.
+    @OptionalMember package var damagedFile: String?
 
     package init(at: String, release: String, highestLevel: UInt64) {
         self.at = at

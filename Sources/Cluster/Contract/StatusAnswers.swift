@@ -250,8 +250,10 @@ package struct NodeStatusAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var backup: LastBackupAnswer?
     /// As in `GET /v1/status`.
     @OptionalMember package var lineFaults: [LineFaultAnswer] = []
-    /// Damage that the last check of the databases found; nil if there is none.
+    /// Damage that the page scan, a query or the check before a backup has found; nil if there is none.
     @OptionalMember package var damage: DamageAnswer?
+    /// Last complete pass of the page scan; nil if there was none.
+    @OptionalMember package var pageScan: PageScanAnswer?
     /// Last rehearsed restore; nil if there was none.
     @OptionalMember package var rehearsal: RehearsalAnswer?
     /// Least number of records or entries with sealed data that this node cannot read, although no act has closed
@@ -267,7 +269,7 @@ package struct NodeStatusAnswer: PlainAnswer, DescribedValue {
         case name, role, territory, cluster, version, state, reason, uptimeSeconds, records, entries, lineBytesRaw,
             lineBytesSent, residentBytes, diskFreeBytes, certificateDays, refusedMessages, health, seating, level,
             highestLevel, upgrade, derivedPercent, derivationPasses, warnings, cap = "line_cap", backup, lineFaults,
-            damage, rehearsal,
+            damage, pageScan, rehearsal,
             unreadRecords, copies, partner, isInSetup
     }
 

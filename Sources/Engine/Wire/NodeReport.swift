@@ -62,6 +62,8 @@ package struct NodeReport: Hashable, Sendable {
     package var oldestKeysMilliseconds: UInt64 = 0
     /// True if a database of the node has no page checksums yet.
     package var lacksChecksums = false
+    /// Name of a database in which the node has found damage; empty if it knows none.
+    package var damagedFile = ""
 
     package init(
         freeBytes: UInt64, certificateEnd: UInt64, backup: Outcome = Outcome(), rehearsal: Outcome = Outcome(),
@@ -104,6 +106,7 @@ extension NodeReport: WireMessage {
         try coder.value(10, &oldestKeysMilliseconds, "time")
         try coder.check(max(oneCopySince, oldestKeysMilliseconds) <= Self.latest, .outOfRange("time"))
         try coder.value(11, &lacksChecksums, "checksums")
+        try coder.value(12, &damagedFile, "damaged file")
     }
 
     /// Latest time that a report can name, in Unix milliseconds: the year 9999. Later ones cannot be written as a date.

@@ -35,6 +35,7 @@ package enum StatusMetrics {
         let states = states.map { state in
             MetricFamily.Sample([.init("state", state)], state == node.state ? 1 : 0)
         }
+        let fullScan = node.pageScan?.uncheckedFiles.isEmpty == true ? node.pageScan : nil
         return [
             MetricFamily("esep_node_info", .gauge, "Name, role and version of this node.", [.init(labels, 1)]),
             MetricFamily("esep_state", .gauge, "1 for the present state of this node.", states),
@@ -49,8 +50,12 @@ package enum StatusMetrics {
                 "esep_backup_timestamp_seconds", "Time of the last verified backup; 0 if there is none.",
                 Double((node.backup.flatMap { try? Spelling.time($0.madeAt) } ?? 0) / 1000)),
             gauge(
-                "esep_database_damaged", "1 if SQLite found damage in this node's databases before the last backup.",
+                "esep_database_damaged", "1 if this node has found damage in one of its databases.",
                 node.damage != nil),
+            gauge(
+                "esep_page_scan_timestamp_seconds",
+                "End of the last scan that verified all pages of all databases; 0 if there was none.",
+                Double((NodeReportAnswer.milliseconds(fullScan?.completedAt) ?? 0) / 1000)),
             gauge(
                 "esep_unread_records",
                 "Records whose encrypted data cannot be decrypted, although they were not restricted or destroyed.",

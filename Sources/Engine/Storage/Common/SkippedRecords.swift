@@ -43,4 +43,8 @@ package protocol DamageError: Error {
 
 extension StorageError: DamageError {
     package var isDamage: Bool { if case .damaged = self { true } else { false } }
+
+    /// True if only the content of one row is damaged. Code that continues without such a row must not do so after a
+    /// damaged page, which can hide any number of rows.
+    package var isRowDamage: Bool { isDamage && !isPageDamage }
 }

@@ -22,8 +22,16 @@ package final class FormFile: Sendable {
     /// Opens the file. A damaged one is deleted, because the node must start without it.
     private static func open(_ path: String, _ owner: FileOwner) throws(StorageError) -> DatabaseFile {
         func opened() throws(StorageError) -> DatabaseFile {
-            try DatabaseFile(
+            let file = try DatabaseFile(
                 path: path, schema: schema, owner: owner, durability: .rebuildable, erasing: true)
+            do throws(StorageError) {
+                var next: Int? = 1
+                while let page = next { next = try file.checkPages(from: page, count: 256) }
+            } catch {
+                try? file.close()
+                throw error
+            }
+            return file
         }
         do throws(StorageError) {
             return try opened()
@@ -45,6 +53,8 @@ package final class FormFile: Sendable {
                 number INTEGER PRIMARY KEY, acts INTEGER NOT NULL, until INTEGER NOT NULL, sealed BLOB NOT NULL);
             """
         ])
+
+    package var pages: DatabasePages { DatabasePages(file) }
 
     package func close() throws(StorageError) { try file.close() }
 
