@@ -24,7 +24,7 @@ extension SearchRows: MatchSource {
         return try Set(opened.map(\.anchor)).sorted().flatMap { anchor -> [PartyIdentity] in
             do {
                 return try store.subjects.parties(of: anchor, subjects: [subject], connection, showsBlocked: true)
-            } catch let error as StorageError where error.isDamage {
+            } catch let error as StorageError where error.isRowDamage {
                 // A damaged card must not stop the queue and every check. Its hashes are still compared.
                 return []
             }

@@ -191,7 +191,7 @@ struct WatchReading {
                     try store.accounts.entry(AccountNumber(type: type, serial: serial, part: 1), connection)
                         .map { WatchInput.scope($0.scope.key) }
                 }
-        } catch let error as StorageError where error.isDamage {
+        } catch let error as StorageError where error.isRowDamage {
             // The description reads the same card, and reports the damage.
             return record
         }

@@ -60,7 +60,7 @@ struct WatchedCards {
                 last = Card(stored: stored, merged: merged)
                 return last
             }
-        } catch let error as StorageError where error.isDamage {
+        } catch let error as StorageError where error.isRowDamage {
             // A damaged card must not stop the checks of everybody else.
         }
         unread.insert(anchor)

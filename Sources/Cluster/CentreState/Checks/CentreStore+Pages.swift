@@ -1,0 +1,5 @@
+package import Storage
+
+extension CentreStore {
+    package var pages: DatabasePages { DatabasePages(file, pageBytes: CentreSchema.pageBytes) }
+}
