@@ -72,8 +72,8 @@ extension StorageError: CustomStringConvertible {
             "\(file): damaged: \(what). Nothing was changed. Restore the file from a backup, or rebuild this node."
         case .deletedIndex(let file, let what):
             """
-            \(file): damaged: \(what). No answer used this part. The file was deleted, and the node stops. Start it \
-            again: it makes a new search index from the stored documents.
+            \(file): damaged: \(what). No answer used this part. The file was deleted. The node restarts and makes a \
+            new search index from the stored documents. Try again later: `esep node status` shows the progress.
             """
         case .incompleteIndex(let count):
             """

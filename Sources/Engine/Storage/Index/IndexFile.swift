@@ -98,8 +98,12 @@ enum IndexFile {
         while true {
             first.bind((run + 1) << 24)
             guard try first.next() else { return leftovers }
-            run = first.integer(0) >> 24
+            let found = first.integer(0) >> 24
             first.reset()
+            guard found > run else {
+                throw StorageError.damaged(file: connection.file, what: "its blocks are unsorted")
+            }
+            run = found
             guard !runs.contains(run) else { continue }
             end.bind((run + 1) << 24)
             _ = try end.next()

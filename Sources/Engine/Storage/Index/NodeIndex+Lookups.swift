@@ -36,8 +36,9 @@ extension NodeIndex {
         guard !amending.isEmpty else { return found }
         let links = try newest(.amendments, amending.map { IndexKey($0.0) })
         for ((identity, row), link) in zip(amending, links) {
-            guard let link else {
-                throw .damaged(file: file.path, what: "an amendment has lost its record")
+            let link = try deletingDamage { () throws(StorageError) -> [UInt64] in
+                guard let link else { throw .damaged(file: file.path, what: "an amendment has lost its record") }
+                return link
             }
             found[identity] = DocumentRow.document(
                 row, kinds: kinds, record: RecordID(high: link[3], low: link[4]),
@@ -81,10 +82,13 @@ extension NodeIndex {
         }
     }
 
+    /// Greatest number of attempts of a lookup. An attempt fails only if a merge has replaced one of its runs.
+    private static let lookupAttempts = 32
+
     private func readRows<Taken: Sendable>(
         _ table: IndexTable, _ keys: [IndexKey], limit: Int, limitInRun: Int, _ take: (FoundRow) -> Taken?
     ) throws(StorageError) -> [[Taken]] {
-        while true {
+        for _ in 0..<Self.lookupAttempts {
             let (staged, runs) = state.withLock { state in
                 (state.staged(table, keys, limit: limit, take), state.runs[table.rawValue])
             }
@@ -102,7 +106,7 @@ extension NodeIndex {
                 wanted.append((run, places))
             }
             if wanted.isEmpty { return taken }
-            let isWhole = try file.read { connection in
+            let incomplete = try file.read { connection -> Int64? in
                 var blocks = try IndexBlocks(connection)
                 defer { blocks.end() }
                 for (run, places) in wanted {
@@ -114,13 +118,18 @@ extension NodeIndex {
                             left -= 1
                             return left > 0
                         }
-                        guard isThere else { return false }
+                        guard isThere else { return run.number }
                     }
                 }
-                return true
+                return nil
             }
-            if isWhole { return taken }
+            guard let incomplete else { return taken }
+            // A merge removes a run from the list before it deletes the run's blocks.
+            if state.withLock({ $0.runs[table.rawValue].contains { $0.number == incomplete } }) {
+                throw .damaged(file: file.path, what: "a block of run \(incomplete) is missing")
+            }
         }
+        throw .failed(file: file.path, code: 0, message: "merges have interrupted a lookup too often")
     }
 }
 

@@ -34,7 +34,7 @@ package final class NodeIndex: Sendable {
         set { storeSync.withLock { $0 = Callback(newValue) } }
     }
     private let storeSync = Mutex(Callback<(@Sendable () throws(StorageError) -> Void)?>(nil))
-    /// Damage that was found since this opening. Each later call of `work` throws it, so that the node stops.
+    /// Damage that was found since this opening. Each later lookup and each call of `work` throws it.
     private let damage = Mutex<StorageError?>(nil)
     let state: Mutex<State>
     let worker: Mutex<Worker>
@@ -84,7 +84,13 @@ package final class NodeIndex: Sendable {
         do throws(StorageError) {
             guard !isReadOnly || SmallFile.exists(path) else { throw .damaged(file: path, what: "it is missing") }
             opened = try NodeIndex.open(path, owner: owner, isReadOnly: isReadOnly)
-            contents = try IndexFile.load(opened)
+            do throws(StorageError) {
+                contents = try IndexFile.load(opened)
+            } catch {
+                // A new file takes this path, and must not share the write-ahead log.
+                try? opened.close()
+                throw error
+            }
         } catch {
             switch error {
             case .damaged, .newer:
@@ -116,11 +122,17 @@ package final class NodeIndex: Sendable {
     /// Writes the rows in memory and closes the file, so that the next start need not index them again.
     package func close() throws(StorageError) {
         do throws(StorageError) {
-            if !isReadOnly { try writeStaged() }
+            try deletingDamage { () throws(StorageError) in
+                if !isReadOnly { try writeStaged() }
+                try checkFindings()
+            }
         } catch {
             switch error {
             // The next start indexes these rows again.
-            case .full, .deletedIndex: break
+            case .full: break
+            case .deletedIndex:
+                try? file.close()
+                return
             default:
                 try? file.close()
                 throw error
@@ -143,7 +155,9 @@ package final class NodeIndex: Sendable {
     package func clear() throws(StorageError) {
         try worker.withLock { worker throws(StorageError) in
             (worker.job, worker.paused) = (nil, nil)
-            try file.transaction { connection in try IndexFile.clear(connection) }
+            try deletingDamage { () throws(StorageError) in
+                try file.transaction { connection in try IndexFile.clear(connection) }
+            }
             state.withLock { state in
                 let newest = state.newest
                 state = State()
@@ -152,13 +166,19 @@ package final class NodeIndex: Sendable {
         }
     }
 
-    /// Runs `body`. If it finds damage, the file is deleted, and the next start makes a new one. The node must stop,
-    /// because its answers would lack rows.
+    /// True if the file was deleted because of damage. The node must restart, which builds a new index.
+    package var isDeleted: Bool { damage.withLock { $0 != nil } }
+
+    /// Runs `body`. If it finds damage, the file is deleted, and the next start makes a new one.
     func deletingDamage<Result>(_ body: () throws(StorageError) -> Result) throws(StorageError) -> Result {
+        if let known = damage.withLock({ $0 }) { throw known }
         do throws(StorageError) {
             return try body()
         } catch {
-            guard case .damaged(_, let what) = error, !isReadOnly else { throw error }
+            if case .failedSync = error { throw error }
+            // Another thread has deleted the file meanwhile, which can cause any error here.
+            if let known = damage.withLock({ $0 }) { throw known }
+            guard !isReadOnly, let what = ownDamage(in: error) else { throw error }
             let found = StorageError.deletedIndex(file: file.path, what: what)
             damage.withLock { $0 = found }
             try NodeIndex.remove(path: file.path)
@@ -166,13 +186,27 @@ package final class NodeIndex: Sendable {
         }
     }
 
+    /// Describes the damage of this file that caused an error. Nil for other errors, such as damage of the store.
+    private func ownDamage(in error: StorageError) -> String? {
+        if case .damaged(_, let what)? = file.damage { return what }
+        guard case .damaged(let path, let what) = error, file.path.hasSuffix(path) else { return nil }
+        return what
+    }
+
+    /// Throws damage that another reader of the file has met, such as a backup or the background scan.
+    private func checkFindings() throws(StorageError) {
+        if !isReadOnly, let finding = file.damage { throw finding }
+    }
+
     /// Does one slice of the background work, which takes a few milliseconds. Returns true while there is more to do.
     ///
     /// The background thread calls this until it returns false, and again after later inserts.
     @discardableResult
     package func work() throws(StorageError) -> Bool {
-        if let damage = damage.withLock({ $0 }) { throw damage }
-        return try deletingDamage { () throws(StorageError) in try workOnce() }
+        try deletingDamage { () throws(StorageError) in
+            try checkFindings()
+            return try workOnce()
+        }
     }
 
     /// Copies the whole index to a new file. Rows in memory are written as runs first.
@@ -184,7 +218,7 @@ package final class NodeIndex: Sendable {
     ) throws(StorageError) {
         try SmallFile.remove([path, path + "-wal", path + "-shm", path + "-journal"])
         try writeStaged()
-        try file.copy(to: path, goesOn: goesOn)
+        try deletingDamage { () throws(StorageError) in try file.copy(to: path, goesOn: goesOn) }
     }
 
     /// Holds the index as it is now, so that a backup can read it without a copy. Returns nil if it lacks rows.
@@ -193,7 +227,7 @@ package final class NodeIndex: Sendable {
     package func hold(goesOn: () throws(StorageError) -> Void = {}) throws(StorageError) -> PinnedDatabaseFile? {
         if lacks > 0 { return nil }
         try writeStaged()
-        return try file.hold(goesOn: goesOn)
+        return try deletingDamage { () throws(StorageError) in try file.hold(goesOn: goesOn) }
     }
 
     /// Deletes an index. Used if it contains entries that the store no longer holds.

@@ -7,42 +7,65 @@ import Vault
 /// what is left without persons. Deleted forms are overwritten, like deleted keys. No backup and no other node has this
 /// file.
 package final class FormFile: Sendable {
-    private let file: DatabaseFile
+    /// Name in the keyring of the key that encrypts the forms.
+    package static let keyName = "forms"
+
+    /// Nil while a damaged file is deleted and no new one could be created.
+    private let file = Mutex<DatabaseFile?>(nil)
+    private let path: String
+    private let owner: FileOwner
     private let key: EpochKey
     private let keyring: Keyring
+    private let onDamage: @Sendable (String) -> Void
     /// Number of acts after which no byte of an earlier form was left; nil if the log may have some.
     private let erased = Mutex<Int?>(nil)
 
-    package init(path: String, owner: FileOwner, keyring: Keyring) throws(StorageError) {
+    /// - Parameter onDamage: receives the finding whenever a damaged file is replaced by an empty one.
+    package init(
+        path: String, owner: FileOwner, keyring: Keyring, onDamage: @escaping @Sendable (String) -> Void = { _ in }
+    ) throws(StorageError) {
+        self.path = path
+        self.owner = owner
         self.keyring = keyring
-        key = EpochKey(number: 1, key: try keyring.lastingSecret("forms"))
-        file = try Self.open(path, owner)
+        self.onDamage = onDamage
+        key = EpochKey(number: 1, key: try keyring.lastingSecret(Self.keyName))
+        try replacingDamage { file throws(StorageError) in try file.checkAllPages() }
     }
 
-    /// Opens the file. A damaged one is deleted, because the node must start without it.
-    private static func open(_ path: String, _ owner: FileOwner) throws(StorageError) -> DatabaseFile {
-        func opened() throws(StorageError) -> DatabaseFile {
-            let file = try DatabaseFile(
-                path: path, schema: schema, owner: owner, durability: .rebuildable, erasing: true)
+    /// Runs `body`. If the file is damaged, replaces it, because the node must work without its forms.
+    ///
+    /// - Parameter repeats: true to run `body` on the new file. False to throw the damage.
+    private func replacingDamage<Result: Sendable>(
+        repeats: Bool = true, _ body: (DatabaseFile) throws(StorageError) -> Result
+    ) throws(StorageError) -> Result {
+        try file.withLock { held throws(StorageError) -> Result in
             do throws(StorageError) {
-                var next: Int? = 1
-                while let page = next { next = try file.checkPages(from: page, count: 256) }
+                let file = try held ?? open()
+                held = file
+                if let finding = file.damage { throw finding }
+                return try body(file)
             } catch {
-                try? file.close()
-                throw error
+                let what: String
+                switch error {
+                case .damaged(_, let finding): what = finding
+                case .foreign: what = "it belongs to another node"
+                case .newer: what = "a newer release wrote it"
+                default: throw error
+                }
+                try? held?.close()
+                held = nil
+                for end in ["-wal", "-shm", ""] { try SmallFile.erase(path + end) }
+                onDamage(what)
+                let file = try open()
+                held = file
+                guard repeats else { throw .failed(file: path, code: 0, message: "it was damaged, and is empty now") }
+                return try body(file)
             }
-            return file
         }
-        do throws(StorageError) {
-            return try opened()
-        } catch {
-            switch error {
-            case .damaged, .foreign, .newer:
-                try SmallFile.remove([path, path + "-wal", path + "-shm"])
-                return try opened()
-            default: throw error
-            }
-        }
+    }
+
+    private func open() throws(StorageError) -> DatabaseFile {
+        try DatabaseFile(path: path, schema: Self.schema, owner: owner, durability: .rebuildable, erasing: true)
     }
 
     private static let schema = Schema(
@@ -56,17 +79,24 @@ package final class FormFile: Sendable {
 
     package var pages: DatabasePages { DatabasePages(file) }
 
-    package func close() throws(StorageError) { try file.close() }
+    package func close() throws(StorageError) { try file.withLock { $0 }?.close() }
+
+    /// Verifies pages as `DatabaseFile.checkPages` does. Replaces a damaged file.
+    package func checkPages(from first: Int, count: Int) throws(StorageError) -> Int? {
+        try replacingDamage { file throws(StorageError) in try file.checkPages(from: first, count: count) }
+    }
 
     /// Returns the forms that have not ended, by their numbers. Leaves out those that the keyring cannot open.
     ///
     /// - Parameter acts: present number of acts about personal data.
     package func all(acts: Int, now: UInt64) throws(StorageError) -> [Int64: [UInt8]] {
-        let rows = try file.read { connection in
-            try connection.rows(
-                "SELECT number, sealed FROM forms WHERE acts = ? AND until > ?", Int64(acts), Int64(clamping: now)
-            ) { row in
-                (number: row.integer(0), sealed: row.bytes(1))
+        let rows = try replacingDamage(repeats: false) { file throws(StorageError) in
+            try file.read { connection in
+                try connection.rows(
+                    "SELECT number, sealed FROM forms WHERE acts = ? AND until > ?", Int64(acts), Int64(clamping: now)
+                ) { row in
+                    (number: row.integer(0), sealed: row.bytes(1))
+                }
             }
         }
         var forms: [Int64: [UInt8]] = [:]
@@ -87,18 +117,22 @@ package final class FormFile: Sendable {
         } catch {
             throw .failed(file: file.path, code: 0, message: "a form cannot be encrypted: \(error)")
         }
-        try file.transaction { connection in
-            let insert = try connection.statement(
-                "INSERT OR REPLACE INTO forms(number, acts, until, sealed) VALUES(?, ?, ?, ?)")
-            try insert.run(number, Int64(acts), Int64(clamping: until), sealed)
+        try replacingDamage { file throws(StorageError) in
+            try file.transaction { connection in
+                let insert = try connection.statement(
+                    "INSERT OR REPLACE INTO forms(number, acts, until, sealed) VALUES(?, ?, ?, ?)")
+                try insert.run(number, Int64(acts), Int64(clamping: until), sealed)
+            }
+            if file.logGrowth >= DatabaseFile.logStep { try file.checkpoint() }
         }
-        if file.logGrowth >= DatabaseFile.logStep { try file.checkpoint() }
     }
 
     package func delete(_ number: Int64) throws(StorageError) {
-        try file.transaction { connection in
-            let delete = try connection.statement("DELETE FROM forms WHERE number = ?")
-            try delete.run(number)
+        try replacingDamage { file throws(StorageError) in
+            try file.transaction { connection in
+                let delete = try connection.statement("DELETE FROM forms WHERE number = ?")
+                try delete.run(number)
+            }
         }
     }
 
@@ -106,6 +140,10 @@ package final class FormFile: Sendable {
     ///
     /// - Parameter acts: present number of these acts.
     package func deleteEnded(acts: Int, now: UInt64) throws(StorageError) {
+        try replacingDamage { file throws(StorageError) in try deleteEnded(in: file, acts: acts, now: now) }
+    }
+
+    private func deleteEnded(in file: DatabaseFile, acts: Int, now: UInt64) throws(StorageError) {
         let hasDeleted = try file.transaction { connection in
             let delete = try connection.statement("DELETE FROM forms WHERE acts <> ? OR until <= ?")
             try delete.run(Int64(acts), Int64(clamping: now))

@@ -14,7 +14,9 @@ package final class Keyring: Sendable {
     private let fileOwner: FileOwner
     /// Number of key deletions, and number of those whose bytes have left the file and its log.
     private let erasing = Mutex((destroyed: 1, erased: 0))
-    private let epoch: EpochKey
+    /// Second copy of some secrets; nil until `keepSpare` is called.
+    let spare = Mutex<KeyringSpare?>(nil)
+    let epoch: EpochKey
     private let draw: @Sendable (Int) -> [UInt8]
 
     /// Opens the keyring. Creates the epoch slot if it is missing.
@@ -24,12 +26,19 @@ package final class Keyring: Sendable {
     ///   - secret: operator's secret, of any length.
     ///   - isReadOnly: true to open the keyring read-only while no node uses it.
     ///   - draw: returns the given number of random bytes from the system.
-    package init(
+    package convenience init(
         path: String, slot: String, owner: FileOwner, secret: [UInt8], cost: EpochSlot.Cost = .standard,
         isReadOnly: Bool = false, draw: @escaping @Sendable (Int) -> [UInt8]
     ) throws(StorageError) {
-        self.draw = draw
+        if !isReadOnly { try KeyringRepair.finishSwap(at: path) }
         let epoch = try Keyring.openSlot(slot, keyring: path, secret: secret, cost: cost, draw: draw)
+        try self.init(path: path, epoch: epoch, owner: owner, isReadOnly: isReadOnly, draw: draw)
+    }
+
+    init(
+        path: String, epoch: EpochKey, owner: FileOwner, isReadOnly: Bool, draw: @escaping @Sendable (Int) -> [UInt8]
+    ) throws(StorageError) {
+        self.draw = draw
         self.epoch = epoch
         fileOwner = owner
         openFile = Mutex(try Keyring.openDatabase(path, owner: owner, isReadOnly: isReadOnly))
@@ -208,6 +217,7 @@ package final class Keyring: Sendable {
             let insert = try connection.statement("INSERT OR REPLACE INTO secrets(name, wrapped) VALUES(?, ?)")
             try insert.run(name, wrapped)
         }
+        try updateSpare(changed: name)
         if destroysFormer { try eraseDestroyed(isNew: true) } else { try shortenLog() }
     }
 
@@ -348,7 +358,7 @@ extension Keyring {
         ])
 
     /// Opens the epoch slot, or creates the first epoch key if the slot is missing.
-    private static func openSlot(
+    static func openSlot(
         _ path: String, keyring: String, secret: [UInt8], cost: EpochSlot.Cost, draw: (Int) -> [UInt8]
     ) throws(StorageError) -> EpochKey {
         if let slot = try SmallFile.read(path, limit: EpochSlot.byteCount) {

@@ -22,7 +22,7 @@ extension Keyring {
     /// Beginning of the names of the private keys that open bundles.
     package static let bundlePrefix = "bundle "
     /// Name of the secret with the marks of all backups of data.
-    private static let marksName = "marks of backups"
+    package static let marksName = "marks of backups"
     /// Number of remembered marks. A centre gets a new mark with each seat and each password.
     private static let marksMost = 10_000
 

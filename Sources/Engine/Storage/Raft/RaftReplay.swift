@@ -34,6 +34,8 @@ struct RaftReplay {
     private(set) var lostEnd: LogIndex?
     /// True if the head of the last segment is damaged, so that only earlier segments hold its content.
     private(set) var hasDamagedHead = false
+    /// Names of the files with synced bytes that cannot be read, whether or not the node still needs those bytes.
+    private(set) var damagedFiles: [String] = []
     /// True if frames before this point are lost. The next frame then cannot be compared with its predecessor.
     private var hasGap = true
 
@@ -42,6 +44,7 @@ struct RaftReplay {
         self.owner = owner
         let tag = try RaftTag.read(in: folder)
         self.tag = tag
+        if tag == nil, SmallFile.exists(RaftTag.path(in: folder)) { noteDamage(in: RaftTag.path(in: folder)) }
         let numbers = try RaftSegment.numbers(in: folder)
         for (place, number) in numbers.enumerated() {
             let next = place + 1 < numbers.count ? numbers[place + 1] : nil
@@ -69,6 +72,7 @@ struct RaftReplay {
                 try take(records, frame, at: position, segment)
             } else {
                 guard next != nil || lastEntry(ifSynced: frame.number, in: bytes, after: offset) != nil else { break }
+                noteDamage(in: segment.path)
                 if let run = frame.entries {
                     image?.addDamaged(run, frame.hardState, at: position)
                 } else if offset > 0 || hasGap {
@@ -90,7 +94,13 @@ struct RaftReplay {
         } else {
             lostEnd = lastEntry(ifSynced: number, in: bytes, after: offset)
         }
+        if next == nil ? lostEnd != nil : hasGap { noteDamage(in: segment.path) }
         if offset > 0 { segments[segment.number] = segment } else { remains.append(segment.path) }
+    }
+
+    private mutating func noteDamage(in path: String) {
+        let name = String(path.dropFirst(folder.count + 1))
+        if damagedFiles.last != name { damagedFiles.append(name) }
     }
 
     private func records(

@@ -30,6 +30,8 @@ package final class RaftStore: Sendable {
     package let mended: [ClosedRange<LogIndex>]
     /// True if the last segment's head was damaged at the start. A new segment follows unless the log is read-only.
     package let hasDamagedHead: Bool
+    /// Names of all files in which the start found damage, also where the node needs none of the damaged bytes.
+    package let damagedFiles: [String]
     /// Lost part of the log that the node needs to vote. This object shows only the log before it.
     package let damage: RaftDamage?
 
@@ -78,6 +80,7 @@ package final class RaftStore: Sendable {
         }
         self.damage = damage
         hasDamagedHead = replay.hasDamagedHead
+        damagedFiles = replay.damagedFiles
         if use == .voting { try removeDamage() }
     }
 
