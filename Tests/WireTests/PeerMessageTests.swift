@@ -26,7 +26,7 @@ struct PeerMessageTests {
         #expect(try Message(decoding: message.encoded()) == message)
         var unfit = state
         (unfit.lacksIndex, unfit.hasWrongClock) = (true, true)
-        (unfit.isStalled, unfit.isLagging) = (true, true)
+        (unfit.isStalled, unfit.isLagging, unfit.hasDamagedStore) = (true, true, true)
         #expect(try Message(decoding: Message.peer(.state(unfit)).encoded()) == .peer(.state(unfit)))
         var failed = unfit
         (failed.isSlow, failed.failedBatch, failed.lastRejection) = (true, 41, 30)

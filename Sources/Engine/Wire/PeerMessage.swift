@@ -86,6 +86,9 @@ package struct PeerState: Hashable, Sendable {
     /// Index of the last committed `BatchRejection`; 0 if none.
     package var lastRejection: LogIndex = 0
     package var upgrade = UpgradeState.current
+    /// True while the node waits for a snapshot to replace its damaged store, and takes no part in Raft. `applied` is
+    /// then the lowest index that the snapshot may have.
+    package var hasDamagedStore = false
     /// Disk, certificate and backup of the node; nil if the node does not report them.
     package var report: NodeReport?
     /// True if the node has files without page checksums, and could stop now to rewrite them.
@@ -247,6 +250,7 @@ extension PeerState: StrictMessage {
         try coder.value(22, &failedBatch, "failed batch")
         try coder.value(23, &lastRejection, "rejection")
         try upgrade.code(&coder, pending: 24, behind: 25)
+        try coder.value(26, &hasDamagedStore, "damage")
         try coder.value(30, &report, "report")
         try coder.value(31, &awaitsRewrite, "rewrite")
         try coder.value(32, &rewriteTurn, "rewrite turn")

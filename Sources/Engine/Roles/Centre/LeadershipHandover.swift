@@ -3,7 +3,7 @@ package import Wire
 
 /// Reason why a voter is a worse leader than others. A later case is worse than an earlier one.
 package enum LeadershipObstacle: Comparable, Sendable {
-    /// The derived tables differ from those of most voters. The voter can install a snapshot only as a follower.
+    /// The store is damaged, or differs from those of most voters. The voter can install a snapshot only as a follower.
     case differentStore
     /// The voter can apply nothing until its search index is complete.
     case incompleteIndex
@@ -14,6 +14,10 @@ package enum LeadershipObstacle: Comparable, Sendable {
 
     /// Returns the worst obstacle that a node reports of itself.
     package init?(reportedIn state: PeerState) {
+        guard !state.hasDamagedStore else {
+            self = .differentStore
+            return
+        }
         self.init(upgrade: state.upgrade, hasWrongClock: state.hasWrongClock, lacksIndex: state.lacksIndex)
     }
 

@@ -59,6 +59,19 @@ package struct SnapshotOffers: Sendable {
 
     package mutating func needed(by replica: ReplicaID) { followers[replica] = .waiting }
 
+    /// Notes that a member without a store needs a snapshot from `index` or later. A transfer of such a snapshot
+    /// continues.
+    ///
+    /// - Returns: true if the caller must delete the present snapshot, because it is older.
+    package mutating func needed(by replica: ReplicaID, atLeast index: LogIndex) -> Bool {
+        switch followers[replica] {
+        case .offered(let held, _), .staged(let held, _): if held.head.mark.index < index { needed(by: replica) }
+        case .waiting, nil: needed(by: replica)
+        }
+        guard let copy, copy.head.mark.index < index else { return false }
+        return outdated(copy)
+    }
+
     /// Returns true if this follower needs a snapshot or is receiving one.
     package func serves(_ replica: ReplicaID) -> Bool { followers[replica] != nil }
 
