@@ -93,11 +93,15 @@ package struct StagedStore: Sendable {
     /// copy's last entry. Then writes the plan file.
     package func prepare(_ write: LogWrite, owner: FileOwner) throws(StorageError) {
         guard let head = write.install else { preconditionFailure("only an installed snapshot replaces a store") }
-        try check(head, owner: owner)
         // Entries of the same write are not kept. This replica has not acknowledged them, so the leader sends them
         // again.
         var hardState = write.hardState
         hardState.last = head.mark.index
+        try prepare(head, hardState: hardState, owner: owner)
+    }
+
+    package func prepare(_ head: SnapshotHead, hardState: HardState, owner: FileOwner) throws(StorageError) {
+        try check(head, owner: owner)
         try RaftStore.make(
             logPath, owner: owner,
             stored: StoredState(
@@ -107,7 +111,7 @@ package struct StagedStore: Sendable {
         try SmallFile.replace(plan, with: Array("replace\n".utf8))
     }
 
-    /// Plans to replace only the store and the index, because their rows differ from those of the other voters. The
+    /// Plans to replace only the store and the index, because they are damaged or differ from those of others. The
     /// replica keeps its Raft log, which holds what it has acknowledged, and applies the entries after the copy again.
     package func prepareKeepingLog(_ head: SnapshotHead, owner: FileOwner) throws(StorageError) {
         try check(head, owner: owner)

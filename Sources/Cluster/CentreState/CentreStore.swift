@@ -49,6 +49,9 @@ package final class CentreStore: Sendable {
     package let limitations = LimitationCache()
     package let conflictIndex = ConflictIndex()
     private let indexTrouble = Mutex<StorageError?>(nil)
+    /// Damage that a check of a copy has found. A file without page checksums shows such damage to no reader.
+    private let checkedDamage = Mutex<StorageError?>(nil)
+    private let appliesDespiteDamage = Atomic(true)
     /// Last record whose names this process has folded again by the current rules.
     let refolded = Mutex<Int64?>(nil)
     /// Last sums over the derived tables, oldest first.
@@ -198,6 +201,19 @@ package final class CentreStore: Sendable {
             try connection.execute("UPDATE applied SET stamp = stamp - 1")
         }
     }
+
+    /// First damage of the file that this process has met, even if the reader dropped the error.
+    package var damage: StorageError? { file.damage ?? checkedDamage.withLock { $0 } }
+
+    package func noteDamage(_ finding: String) {
+        checkedDamage.withLock { $0 = $0 ?? .damaged(file: file.path, what: finding) }
+    }
+
+    /// - Parameter stops: true if other members have a copy. Any `damage` then ends applying, also if another reader
+    ///   has met it, so that no result of this store can differ from theirs.
+    package func stopApplyingAtDamage(_ stops: Bool) { appliesDespiteDamage.store(!stops, ordering: .relaxed) }
+
+    private var damageThatStopsApplying: StorageError? { appliesDespiteDamage.load(ordering: .relaxed) ? nil : damage }
 
     var upgradeRow: StoredUpgrade { storedUpgrade.withLock { $0 } }
     /// State of the store in the upgrade to this release.
@@ -471,6 +487,7 @@ package final class CentreStore: Sendable {
                 connection in
                 let work = try CentreApply(store: self, connection: connection)
                 let applied = try work.perform(entries) { try more() }
+                if let damage = damageThatStopsApplying { throw damage }
                 last = applied.entries.last?.mark.index.number
                 (recordChange, documents) = (work.recordChange, work.confirmedDocuments)
                 entryChanges = work.factNotes.isEverything ? nil : work.entryChanges
@@ -491,6 +508,8 @@ package final class CentreStore: Sendable {
         } catch {
             // `recent` may hold records of the undone transaction.
             recent.withLock { $0.forget() }
+            // A failure that follows from damage must not count against the entry.
+            if case .cannotApply = error, let damage = damageThatStopsApplying { throw damage }
             throw error
         }
     }

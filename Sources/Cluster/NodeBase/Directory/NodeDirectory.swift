@@ -30,6 +30,8 @@ package struct NodeDirectory: Sendable {
     package var storeMark: String { path("store.made") }
     /// Mark that a copy has replaced the store because its rows differed from those of the other voters.
     package var storeRenewed: String { path("store.renewed") }
+    /// Order to replace a damaged store by a copy (see `StoreRepairOrder`).
+    package var storeDamage: String { path("store.damage") }
     /// Note of the decisions whose signatures were verified (see `VerifiedDecisions`).
     var verifiedDecisions: String { path("decisions.verified") }
     /// File that reveals a copied directory (see `DirectoryMark`).

@@ -5,7 +5,7 @@ package import Contract
 package struct Outage: Hashable, Sendable {
     /// The worst cause comes first, and a cause comes before its effects.
     package enum Cause: Comparable, CaseIterable, Sendable {
-        case hungDisk, rolledBack, fullDisk, wrongClock
+        case hungDisk, damagedStore, rolledBack, fullDisk, wrongClock
         /// A territory's node is copied, fenced or closed, has a wrong clock, or lacks its required second copy.
         case readOnlyLog
         case notMember, indexing, noLeader, awaitingTerritories, derivingPersons, starting
@@ -14,7 +14,7 @@ package struct Outage: Hashable, Sendable {
         package var state: String {
             switch self {
             case .hungDisk, .rolledBack, .fullDisk, .wrongClock, .readOnlyLog, .noLeader: "read-only"
-            case .notMember, .indexing, .awaitingTerritories, .derivingPersons, .starting: "starting"
+            case .damagedStore, .notMember, .indexing, .awaitingTerritories, .derivingPersons, .starting: "starting"
             }
         }
     }
