@@ -62,6 +62,7 @@ package struct DatabaseVerification {
                 done.append("The indexes of store.sqlite were made again from its tables.")
             }
         }
+        try StoreRepairOrder.end(in: directory)
         var last = LastBackup.load(directory)
         if last.damage != nil {
             last.damage = nil

@@ -63,7 +63,9 @@ package struct CentreMember {
         try await rivals.askFormerVoters()
         peers.begin(messages.peerHandlers(answer: answer))
         node.completeIndex()
-        return try await listen()
+        return try await Listener.ofMember(
+            files, own, peers, groupLevel: { [store] in store.groupLevel },
+            logEnd: { [node] in node.published.last.number })
     }
 
     /// Starts the tasks of a member. The node stops when one of them ends.
@@ -97,35 +99,6 @@ package struct CentreMember {
                 "The system has closed port \(listener.port), so no other node can connect. Restart this node.")
         }
         try await stopping.wait()
-    }
-
-    private func listen() async throws(NodeError) -> Listener {
-        let address = files.configuration.listen ?? ""
-        guard let (host, port) = HostAndPort.parse(address) else {
-            throw NodeError(
-                .invalid, "\(address) is not an address to listen at.",
-                remedy: "Give HOST:PORT: `esep node address HOST:PORT --data \(files.directory.root.path)`.",
-                field: "listen")
-        }
-        let (peers, node) = (peers, node)
-        var configuration = Configuration { [store] in store.groupLevel }
-        configuration.logEnd = { node.published.last.number }
-        configuration.takesLapsed = true
-        configuration.connectionLimit = OpenFileLimit.current.peers
-        do throws(TransportError) {
-            return try await Listener.bind(
-                host: host, port: port, identity: own.identity, configuration: configuration
-            ) { address, reason in
-                // Refusals are counted by machine, because each connection comes from another port.
-                peers.refuse(from: address, "\(reason)")
-            }
-        } catch {
-            throw NodeError(
-                .conflict, "The node cannot listen at \(address): \(error.bindFailure.description).",
-                remedy: error.bindFailure.remedy
-                    + " To use another address, run `esep node address HOST:PORT --data \(files.directory.root.path)`.",
-                field: "listen")
-        }
     }
 
     /// Sends the role 20 ticks per second. An election then takes about a second.

@@ -68,3 +68,9 @@ package final class CentreRestart: Sendable {
         }
     }
 }
+
+extension StagedStore {
+    package init(_ directory: NodeDirectory) {
+        self.init(store: directory.store, log: directory.raftLog, index: directory.index)
+    }
+}

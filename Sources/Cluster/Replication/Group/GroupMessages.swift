@@ -124,14 +124,19 @@ package final class GroupMessages: Sendable {
             switch message {
             case .state(let state):
                 let published = node.published
-                if published.standing?.role == .leader { node.give(periodic: .reachable(peer)) }
+                let isInRaft = !state.hasDamagedStore
+                if isInRaft, published.standing?.role == .leader { node.give(periodic: .reachable(peer)) }
+                // A damaged store neither wins an upgrade, nor shows that the upgrade has ended.
+                let upgrade = isInRaft ? state.upgrade : .pending(after: 0)
                 // Each input costs a turn, and most reports repeat the last one.
-                if published.peerUpgrades[peer] != state.upgrade { node.give(periodic: .greeted(peer, state.upgrade)) }
+                if published.peerUpgrades[peer] != upgrade { node.give(periodic: .greeted(peer, upgrade)) }
                 let obstacle = LeadershipObstacle(reportedIn: state)
                 if published.standing?.role == .leader || published.leadObstacles[peer] != obstacle {
                     node.give(periodic: .reported(peer, obstacle, laggingAt: state.isLagging ? state.applied : nil))
                 }
-                if published.needsApplierReports { node.give(periodic: .applierReported(peer, ApplierReport(state))) }
+                if isInRaft, published.needsApplierReports {
+                    node.give(periodic: .applierReported(peer, ApplierReport(state)))
+                }
                 rivals.heed(state)
                 repair.compare(with: state, of: peer)
             case .refused(let refusal): rivals.take(refusal, from: peer, name: peers.name(of: peer) ?? "number \(peer)")

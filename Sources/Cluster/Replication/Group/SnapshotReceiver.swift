@@ -43,6 +43,11 @@ package final class SnapshotReceiver: Sendable {
     /// Head of the complete snapshot that this node has.
     var head: SnapshotHead? { state.withLock { $0.staged?.head } }
 
+    /// Returns when the offers and parts that have arrived so far are processed.
+    func finishWork() async {
+        await withCheckedContinuation { continuation in queue.async { continuation.resume() } }
+    }
+
     /// Deletes a snapshot that this node cannot use.
     func discard() {
         queue.async { [self] in

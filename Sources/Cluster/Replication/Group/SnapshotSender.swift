@@ -53,6 +53,11 @@ package final class SnapshotSender: Sendable {
     /// Records that a follower needs a snapshot. The next `tick` acts on it.
     package func needed(by replica: ReplicaID) { offers.withLock { $0.needed(by: replica) } }
 
+    /// Records that a member without a store needs a snapshot from `index` or later.
+    func needed(by replica: ReplicaID, atLeast index: LogIndex) {
+        if offers.withLock({ $0.needed(by: replica, atLeast: index) }) { Self.clean(directory) }
+    }
+
     /// Returns true if this follower needs a snapshot or is receiving one.
     func serves(_ replica: ReplicaID) -> Bool { offers.withLock { $0.serves(replica) } }
 
@@ -115,6 +120,7 @@ package final class SnapshotSender: Sendable {
         }
         offers.withLock { $0.begin() }
         Self.clean(directory)
+        if let damage = store.damage { return fail("no Raft snapshot can be made: \(damage)") }
         if let lack { return fail(lack) }
         do {
             let begun = ContinuousClock.now
@@ -126,6 +132,7 @@ package final class SnapshotSender: Sendable {
                 let applied = try store.copy(to: path, goesOn: checkSpace)
                 // The follower compares only bytes, so it would inherit any corruption.
                 if let finding = try DatabaseCheck(path).run().first {
+                    store.noteDamage(finding)
                     throw StorageError.damaged(file: directory.store, what: finding)
                 }
                 return (applied, try FileParts.move(index, toEndOf: path, goesOn: checkSpace))

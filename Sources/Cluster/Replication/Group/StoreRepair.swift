@@ -46,10 +46,12 @@ package struct StoreRepair {
     func maintainSnapshots() async {
         while !Task.isCancelled {
             let published = node.published
-            if published.standing?.role == .leader {
+            let isAsked = (published.membership?.members ?? []).contains(where: sender.serves)
+            if published.standing?.role == .leader || isAsked && published.standing?.leader == nil {
                 await sender.removeOutdated()
                 sender.tick(isCaughtUp: published.caughtUp.contains, isRetired: published.isRetired)
             } else {
+                if isAsked { sender.stepDown() }
                 sender.tidy()
             }
             receiver.tidy()
@@ -66,10 +68,18 @@ package struct StoreRepair {
     func compare(with state: PeerState, of peer: ReplicaID) {
         states.note(state.sums, of: peer)
         let published = node.published
-        guard state.wantsCopy, published.standing?.role == .leader, published.isMember(peer), !isStray(replica),
-            store.upgrade == .current, !sender.serves(peer)
+        guard state.wantsCopy, published.isMember(peer), !isStray(replica), store.upgrade == .current,
+            let standing = published.standing
         else { return }
-        sender.needed(by: peer)
+        guard state.hasDamagedStore else {
+            if standing.role == .leader, !sender.serves(peer) { sender.needed(by: peer) }
+            return
+        }
+        // A damaged member does not vote, so the next election can depend on its repair.
+        guard standing.role == .leader || standing.leader == nil && !states.wantsCopy,
+            published.applied >= state.applied
+        else { return }
+        sender.needed(by: peer, atLeast: state.applied)
     }
 
     private func isStray(_ member: ReplicaID) -> Bool {

@@ -76,6 +76,15 @@ package final class Peers: Sendable {
         state = Mutex(PeerTable(firstAddresses: firstAddresses.filter { $0 != own.address }))
     }
 
+    /// Makes the connections of the member that has these files.
+    package convenience init(_ files: OpenedFiles, certificate: OwnCertificate, logger: Logger) {
+        let configuration = files.configuration
+        let own = KnownNode(
+            replica: ReplicaID(UInt64(configuration.author)), name: configuration.name,
+            address: HostAndPort.announced(configuration.listen ?? ""))
+        self.init(own: own, certificate: certificate, firstAddresses: configuration.centre, logger: logger)
+    }
+
     /// Sets the handlers. Call this before the first connection.
     func begin(_ handlers: Handlers) { state.withLock { $0.handlers = handlers } }
 
