@@ -130,6 +130,7 @@ package struct MemberOperations {
 
     private func muteness(_ one: ReplicaID, _ stored: [CentreStore.StoredMember]) -> String? {
         guard isMute(one) else { return nil }
+        if let repair = peers.repairNotice(of: one) { return repair }
         return "\(name(one, stored)) runs, but does not answer the leader: check whether its disk hangs or is full"
     }
 
@@ -340,6 +341,7 @@ package struct MemberOperations {
         check.outage = own.outage
         let members = await MemberHealth.collect(from: Array(known.live), own: own, peers)
         check.warnings = members.filter { $0.outage != own.outage }.compactMap(\.failure)
+        check.warnings += known.membership.members.compactMap(peers.repairNotice).map { $0 + "." }
         check.warnings += MemberHealth.warnings(about: members) + arrivals.concerns
         check.warnings += warnings() + decisions.loads.warnings + decisions.law.renewalWarnings
         try describeSetup(in: &check)

@@ -44,6 +44,7 @@ final class CentreService: SignalledNode {
     let keys: CentreKeys
     let copies: (sender: SnapshotSender, receiver: SnapshotReceiver)
     let restart: CentreRestart
+    private let damage: StoreDamageWatch
     let lead: GroupLeadership
     /// Comparison of the members' derived tables.
     let states = DivergenceWatch()
@@ -72,9 +73,11 @@ final class CentreService: SignalledNode {
 
     /// - Parameter httpNames: names for the certificate of the network API, as in `OpenOptions`.
     init(
-        _ files: OpenedFiles, catalogue: Catalogue, httpNames: [String]? = nil, logger: Logger
+        _ files: OpenedFiles, catalogue: Catalogue, httpNames: [String]? = nil, damage: StoreDamageWatch,
+        logger: Logger
     ) throws(NodeError) {
         self.files = files
+        self.damage = damage
         self.logger = logger
         let configuration = files.configuration
         nodeReports = KnownReports(files.directory)
@@ -85,13 +88,9 @@ final class CentreService: SignalledNode {
         authority = try Authority.held(by: files, own.identity)
         let salt = SystemRandom.number()
         let replica = ReplicaID(UInt64(configuration.author))
-        let peers = Peers(
-            own: .init(
-                replica: replica, name: configuration.name, address: HostAndPort.announced(configuration.listen ?? "")),
-            certificate: own, firstAddresses: configuration.centre, logger: logger)
+        let peers = Peers(files, certificate: own, logger: logger)
         self.peers = peers
-        let staging = StagedStore(
-            store: files.directory.store, log: files.directory.raftLog, index: files.directory.index)
+        let staging = StagedStore(files.directory)
         restart = CentreRestart(staging: staging, stopping: stopping)
         try RecoveryBar.check(files.directory)
         let place = CentreDirectoryTrust(directory: files.directory, configuration: configuration)
@@ -104,8 +103,11 @@ final class CentreService: SignalledNode {
         self.api = api
         let authorities = try NodeCertificates.firstAuthorityKeys(of: own.identity)
         let parts = try place.opening { () throws(StorageError) in
-            try CentreParts(files, catalogue, authorities: authorities, replica: replica, salt: salt, logger)
+            try damage.opening { () throws(StorageError) in
+                try CentreParts(files, catalogue, authorities: authorities, replica: replica, salt: salt, logger)
+            }
         }
+        try NodeError.translated(damage.attach(parts.store, beside: parts.log))
         (store, drafters, keys) = (parts.store, parts.drafters, parts.keys)
         if case .pending(let index) = parts.store.upgrade {
             logger.notice(
@@ -166,6 +168,24 @@ final class CentreService: SignalledNode {
     // MARK: Running
 
     func run() async throws {
+        do {
+            try await serve()
+            try await closeFiles()
+        } catch {
+            guard restartsAfterFailure() else { throw error }
+            // The files stay open, as after a crash. Closing them could sync again after a failed sync.
+            await node.finish()
+            restart.reopen()
+        }
+    }
+
+    /// Returns true if the next start can repair the cause of a failure.
+    private func restartsAfterFailure() -> Bool {
+        let isOrdered = (try? damage.orderRepair()) ?? false
+        return isOrdered && stopping.allowsRestart && outside.end == nil
+    }
+
+    private func serve() async throws {
         let (member, questions) = (makeMember(), questions)
         let listener = try await member.open { await questions.answer($0, from: $1) }
         listening.reach()
@@ -183,6 +203,7 @@ final class CentreService: SignalledNode {
                 group.addTask { await questions.answerQuestions() }
                 group.addTask { await self.storedOutage.watch(self.store, self.node) }
                 group.addTask { await self.jumps.watch(self.logger) { self.restart.reopen() } }
+                group.addTask { try await self.damage.run(self.node, self.restart) }
                 group.addTask { try await self.stopping.wait() }
                 // Every end must close the listener, because the task that watches the listener waits for that.
                 let end = await group.nextResult()
@@ -194,8 +215,6 @@ final class CentreService: SignalledNode {
         } onGracefulShutdown: {
             self.stopping.stop()
         }
-        ticking.cancel()
-        try await closeFiles()
     }
 
     private func startAdministration(in group: inout ThrowingTaskGroup<Void, any Error>) {
@@ -406,7 +425,7 @@ extension CentreService {
     var status: CentreStatus {
         CentreStatus(
             files: files, own: own, store: store, node: node, peers: peers, lead: lead, outside: outside,
-            repair: repair, signIns: signIns, stored: storedOutage, started: started)
+            repair: repair, signIns: signIns, stored: storedOutage, damage: damage, started: started)
     }
 }
 

@@ -24,6 +24,7 @@ struct CentreStatus {
     let repair: StoreRepair
     let signIns: SignIns
     let stored: StoredOutage
+    let damage: StoreDamageWatch
     let started: ContinuousClock.Instant
 
     private var replica: ReplicaID { peers.own.replica }
@@ -85,7 +86,7 @@ struct CentreStatus {
             AuthorityMismatch(store.lawInForce.current.authority, own.identity, files.keyring))
         let rollback = try NodeError.translated(store.rollback()).map { _ in Self.rolledBack }
         return [
-            rollback, disabledOfficers, fit.olderKeys, lead.isOpen ? fit.olderData : nil,
+            damage.warning, rollback, disabledOfficers, fit.olderKeys, lead.isOpen ? fit.olderData : nil,
             files.doesOwnWork ? nil : Self.heldWork, node.published.isDraining ? Self.draining.text : nil,
         ]
         .compactMap(\.self) + (try NodeError.translated(store.editionGaps(on: SystemClock.today)))

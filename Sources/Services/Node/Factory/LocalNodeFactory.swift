@@ -98,7 +98,7 @@ package struct LocalNodeFactory: Sendable {
         case .centre:
             if let authority = options.httpAuthority { try APICertificate.choose(authority, &files) }
             let names = try APICertificate.names(options.httpNames, &files)
-            return try CentreService(files, catalogue: catalogue, httpNames: names, logger: logger)
+            return try openCentre(files, catalogue: catalogue, httpNames: names)
         }
     }
 
