@@ -131,10 +131,7 @@ package struct StartRewrite {
 
     private static let interrupted: Sentence = "Their rewrite was interrupted repeatedly, so this start has skipped it."
 
-    private static func describe(_ error: StorageError) -> Sentence {
-        let reason = "\(error)"
-        return "Their last rewrite failed: \(reason.hasSuffix(".") ? String(reason.dropLast()) : reason)."
-    }
+    private static func describe(_ error: StorageError) -> Sentence { "Their last rewrite failed: \(error)." }
 }
 
 extension NodeDirectory {

@@ -67,9 +67,10 @@ package final class MemberRewrite: Sendable {
             do { try await Task.sleep(for: Self.round) } catch { return }
             // A member that is leaving keeps its report, so that the leader chooses no other.
             guard !stopping.isStopped, let membership = node.published.membership else { continue }
-            old.setTakesTurns(
-                RewriteHistory.takesTurns(isVoter: membership.isVoter(replica), voterCount: membership.voters.count))
-            let awaitsRewrite = old.wantsTurn && backups.answer.state != .running
+            let takesTurns = RewriteHistory.takesTurns(
+                isVoter: membership.isVoter(replica), voterCount: membership.voters.count)
+            old.setTakesTurns(takesTurns)
+            let awaitsRewrite = takesTurns && old.wantsTurn && backups.answer.state != .running
             var step = RewriteTurns.Step.wait
             if node.published.standing?.role == .leader {
                 let members = membership.members.map { member($0, of: membership, ownWish: awaitsRewrite) }
