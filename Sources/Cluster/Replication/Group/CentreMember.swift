@@ -24,6 +24,8 @@ package struct CentreMember {
     let adoption: AuthorityAdoption
     let erasure: KeyErasure
     let bundles: BundleMaintenance
+    let backups: Backups
+    let rewrite: MemberRewrite
     let stopping: StopSignal
     let logger: Logger
 
@@ -31,6 +33,7 @@ package struct CentreMember {
         files: OpenedFiles, own: OwnCertificate, store: CentreStore, node: CentreNode, peers: Peers,
         renewal: CertificateRenewal, messages: GroupMessages, sessions: Sessions, repair: StoreRepair,
         rivals: RivalCentres, adoption: AuthorityAdoption, erasure: KeyErasure, bundles: BundleMaintenance,
+        backups: Backups, rewrite: MemberRewrite,
         stopping: StopSignal, logger: Logger
     ) {
         self.files = files
@@ -46,6 +49,8 @@ package struct CentreMember {
         self.adoption = adoption
         self.erasure = erasure
         self.bundles = bundles
+        self.backups = backups
+        self.rewrite = rewrite
         self.stopping = stopping
         self.logger = logger
     }
@@ -76,7 +81,8 @@ package struct CentreMember {
         }
         group.addTask { try await watch(listener) }
         group.addTask { await renewal.keepCertificates(listener) { try adoption.followAuthority() } }
-        group.addTask { await peers.run { messages.ownState() } }
+        group.addTask { await peers.run { ownState() } }
+        group.addTask { await rewrite.run() }
         group.addTask { await rivals.watchGroup() }
         group.addTask { await repair.maintainSnapshots() }
         group.addTask { await bundles.maintainBundles() }
@@ -90,6 +96,13 @@ package struct CentreMember {
                 try store.refolding.step()
             }.run()
         }
+    }
+
+    private func ownState() -> PeerState {
+        var state = messages.ownState()
+        state.report = NodeReport(files, own, backups)
+        rewrite.describe(in: &state)
+        return state
     }
 
     /// Stops the node if the system has closed its port. No other node could connect, and the operator must see that.

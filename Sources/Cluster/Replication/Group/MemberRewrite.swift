@@ -51,12 +51,12 @@ package final class MemberRewrite: Sendable {
         (own.awaitsRewrite, own.rewriteTurn) = state.withLock { ($0.awaitsRewrite, $0.turn) }
     }
 
-    /// Explains the absence of the member that got the last turn; nil if it is connected.
-    package var warning: String? {
-        guard let holder = state.withLock({ $0.holder }), peers.lastState(of: holder) == nil else { return nil }
+    /// Explains the absence of the member that got the last turn.
+    package var warnings: [String] {
+        guard let holder = state.withLock({ $0.holder }), peers.lastState(of: holder) == nil else { return [] }
         let name = peers.name(of: holder) ?? "number \(holder)"
         let warning: Sentence = "\(name) has stopped to rewrite its files with page checksums, and returns by itself."
-        return warning.text
+        return [warning.text]
     }
 
     /// Asks for turns, and grants them while this node leads, until the task is cancelled.

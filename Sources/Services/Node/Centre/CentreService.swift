@@ -66,6 +66,7 @@ final class CentreService: SignalledNode {
     let delivery = CredentialDelivery()
     private let approvalOutcomes = ApprovalOutcomes()
     let backups: Backups
+    private let rewrite: MemberRewrite
     let nodeReports: KnownReports
 
     /// Only voter of a new centre. Further nodes join as learners and are promoted.
@@ -102,6 +103,7 @@ final class CentreService: SignalledNode {
             files, names: httpNames, authority: authority, node: own.identity, logger: logger)
         self.api = api
         let authorities = try NodeCertificates.firstAuthorityKeys(of: own.identity)
+        try StartRewrite.run(files, logger: logger)
         let parts = try place.opening { () throws(StorageError) in
             try damage.opening { () throws(StorageError) in
                 try CentreParts(files, catalogue, authorities: authorities, replica: replica, salt: salt, logger)
@@ -142,6 +144,9 @@ final class CentreService: SignalledNode {
             leaves: parts.leaves, stopping: stopping, logger: logger)
         forms = UnsentFormRows(files, logger)
         backups = Backups(files, of: node, logger: logger)
+        rewrite = MemberRewrite(
+            old: files.oldFiles, store: store, node: node, peers: peers, backups: backups, restart: restart,
+            stopping: stopping, logger: logger)
         let signIns = try SignIns(
             centre: files, authority, law: law, acts: CentreActs(node: node, drafters: drafters), peers: peers, logger)
         self.signIns = signIns
@@ -290,6 +295,7 @@ extension CentreService {
         return CentreMember(
             files: files, own: own, store: store, node: node, peers: peers, renewal: renewal, messages: messages,
             sessions: sessions, repair: repair, rivals: rivals, adoption: adoption, erasure: erasure, bundles: bundles,
+            backups: backups, rewrite: rewrite,
             stopping: stopping, logger: logger)
     }
 
@@ -364,7 +370,7 @@ extension CentreService {
             decisions: decisions, secrets: secrets,
             warnings: {
                 self.status.dataWarnings + self.members.theftWarnings + self.approvals.warnings
-                    + self.expiryWarnings.map(\.sentence)
+                    + self.expiryWarnings.map(\.sentence) + self.rewrite.warnings
             },
             difference: { self.repair.difference(of: $0) }, health: { self.health })
     }
