@@ -149,7 +149,7 @@ extension NodeStatusAnswer {
             lineBytesSent: UInt64(traffic.wireIn + traffic.wireOut), residentBytes: ResidentMemory.bytes,
             diskFreeBytes: DiskSpace.free(at: files.directory.root.path) ?? 0,
             certificateDays: Int64(own.identity.life.daysLeft(at: SystemClock.wallSeconds)))
-        warnings = own.warnings + [files.directory.secretWarning].compactMap(\.self)
+        warnings = own.warnings + [files.oldFiles.warning, files.directory.secretWarning].compactMap(\.self)
         highestLevel = UInt64(Release.level)
         add(LastBackup.load(files.directory), files)
     }

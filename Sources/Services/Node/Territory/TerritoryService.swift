@@ -65,6 +65,7 @@ final class TerritoryService: SignalledNode, DocumentService {
                 authorities: try NodeCertificates.firstAuthorityKeys(of: own.identity)))
         self.law = law
         let partner = PartnerSettings(configuration, copies: copies)
+        try StartRewrite.run(files, logger: logger)
         let parts = try NodeError.translated(
             TerritoryParts(files, law: law, salt: salt, partner: partner, logger))
         let node = TerritoryNode(
