@@ -79,8 +79,9 @@ package struct MemberOperations {
             members: shown.map {
                 .init(
                     name: $0.name, role: $0.role, state: $0.state, applied: $0.applied,
-                    highestLevel: majorVersion(of: ReplicaID($0.number)), upgrade: $0.upgrade, trouble: $0.trouble)
-            }, territories: try overview.list(), level: UInt64(store.groupLevel.number),
+                    highestLevel: majorVersion(of: ReplicaID($0.number)), upgrade: $0.upgrade, trouble: $0.trouble,
+                    report: $0.report)
+            }, territories: try overview.list().urgentFirst, level: UInt64(store.groupLevel.number),
             derivedPercent: try NodeError.translated(store.derivedPercent()))
         status.lineFaults = peers.lineFaults
         status.derivationPasses = try DerivationPassAnswer.all(in: store)
@@ -102,12 +103,14 @@ package struct MemberOperations {
         let upgrade = upgrade
         return all.map { one in
             let follower = published.followers.first { $0.id == one }
-            return GroupMemberAnswer(
+            var member = GroupMemberAnswer(
                 name: name(one, stored), number: one.number, address: peers.address(of: one) ?? "",
                 role: role(one, in: membership), state: state(one, published.standing),
                 applied: one == replica ? published.applied.number : peers.lastState(of: one)?.applied.number ?? 0,
                 behind: follower.map { published.last.number - min(published.last.number, $0.match.number) },
                 upgrade: upgrade.member(one)?.stage, trouble: trouble(with: one, stored, upgrade))
+            member.report = peers.report(of: one)
+            return member
         }
     }
 
@@ -346,6 +349,7 @@ package struct MemberOperations {
         check.warnings += warnings() + decisions.loads.warnings + decisions.law.renewalWarnings
         try describeSetup(in: &check)
         check.warnings += try overview.releaseWarnings() + overview.replacedNodeWarnings()
+        check.warnings += try checksumWarnings(members: known.membership.members)
         check.warnings += decisions.law.current.officers.accountWarnings(
             territories: try overview.seats().filter(\.closed.isEmpty).map(\.territory), on: SystemClock.today)
         let awaited = try overview.seats().filter(\.isAwaited).map(\.name).joined(separator: ", ")
