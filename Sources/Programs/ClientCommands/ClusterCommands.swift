@@ -53,7 +53,9 @@ struct ClusterStatusCommand: NodeCommand {
                 \(missingVoters(centre))\
                 \(DerivationText.passes(centre.derivationPasses))
 
-                \(TerritoryList.text(centre.territories))
+                \(NodeReportText.table(members: centre.members.map { ($0.name, $0.report) }))
+
+                \(TerritoryList.text(centre.territories.urgentFirst))
                 """ + seatings.joined()
         case .territory(let node):
             var table = Table(.text("territory"), .text(node.territory))

@@ -3,7 +3,7 @@ import Terminal
 
 /// Texts about the centre's group and its changes.
 package enum GroupText {
-    /// Returns a table of members, and a line for each fault.
+    /// Returns a table of members, a line for each fault, and a table of their disks and backups.
     package static func table(_ members: [GroupMemberAnswer]) -> String {
         var table = Table(
             .text("member"), .number("number"), .text("role"), .text("state"), .number("applied"), .number("behind"),
@@ -15,7 +15,8 @@ package enum GroupText {
                 applied == unknown ? unknown : member.behind.map(DisplayText.grouped) ?? "", member.address)
         }
         let troubles = members.compactMap { one in one.trouble.map { "\(one.name): \($0)" } }
-        return ([table.text] + troubles).joined(separator: "\n")
+        let reports = NodeReportText.table(members: members.map { ($0.name, $0.report) })
+        return ([table.text] + troubles + ["", reports]).joined(separator: "\n")
     }
 
     private static let unknown = "?"

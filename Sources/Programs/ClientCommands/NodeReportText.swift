@@ -1,18 +1,14 @@
 import Contract
 import Terminal
 
-/// Text about the last known condition of territories' nodes.
+/// Text about the last known condition of nodes.
 enum NodeReportText {
     /// Returns a table with a row for each node, and the last errors below it. Empty if no node has reported.
     static func table(_ territories: [TerritoryAnswer]) -> String {
-        var table = Table(
-            .text("territory"), .text("release"), .number("disk free"),
-            .text("certificate until"), .text("last backup"), .text("rehearsed restore"),
-            .text("reported (UTC+5)"))
+        var table = emptyTable(of: "territory")
         for one in territories {
             guard let report = one.report else { continue }
-            let rows = Self.rows(report)
-            table.add([territories.title(of: one)] + rows.dropLast().map { $0.value } + [LocalTime.text(report.at)])
+            table.add([territories.title(of: one)] + cells(report))
         }
         guard !table.isEmpty else { return "" }
         let errors = territories.compactMap { one in
@@ -22,6 +18,25 @@ enum NodeReportText {
             one.report?.oneCopySince.map { "\(territories.title(of: one)): \(oneCopy(since: $0))" }
         }
         return ([table.text] + single + errors).joined(separator: "\n")
+    }
+
+    /// Returns a table with a row for each member of the centre. The values of a member without a report are unknown.
+    static func table(members: [(name: String, report: NodeReportAnswer?)]) -> String {
+        var table = emptyTable(of: "member")
+        for (name, report) in members { table.add([name] + cells(report)) }
+        return table.text
+    }
+
+    private static func emptyTable(of subject: String) -> Table {
+        Table(
+            .text(subject), .text("release"), .number("disk free"), .text("certificate until"), .text("last backup"),
+            .text("rehearsed restore"), .text("reported (UTC+5)"))
+    }
+
+    /// Returns the six cells after the name of a node.
+    private static func cells(_ report: NodeReportAnswer?) -> [String] {
+        guard let report else { return Array(repeating: "?", count: 6) }
+        return rows(report).dropLast().map { $0.value } + [LocalTime.text(report.at)]
     }
 
     /// Returns names and values of a report, for a table of one node.
