@@ -68,10 +68,11 @@ struct Cluster: Page {
             return """
                 <tr><th scope="row">\(member.name)\(trouble)</th><td>\(visit.name(of: .node, member.role))</td>\
                 <td>\(isLost ? "<span class=\"remark bad\">\(state)</span>" : state)</td>\
-                <td class="num">\(applied)</td></tr>
+                \(report(member.report, visit))<td class="num">\(applied)</td></tr>
                 """
         }
-        let table = table([CommonWords.node, Self.role, CommonWords.state, Self.applied], rows, visit)
+        let columns = [CommonWords.node, Self.role, CommonWords.state] + NodeReportRows.columns + [Self.applied]
+        let table = table(columns, rows, visit)
         let verdict = spare < 0 ? Self.stopped : spare == 0 ? Self.noSpare : Self.healthy
         return """
             <section class="panel"><h2>\(visit(CommonWords.centre))</h2>
@@ -83,9 +84,7 @@ struct Cluster: Page {
     }
 
     private func territories(_ all: [TerritoryAnswer], _ visit: Visit) -> HTML {
-        // The most urgent ones come first, then those with the most waiting entries.
-        let sorted = all.sorted { ($0.flow, $0.backlog ?? 0, $1.territory) > ($1.flow, $1.backlog ?? 0, $0.territory) }
-        let rows: [HTML] = sorted.map { one in
+        let rows: [HTML] = all.urgentFirst.map { one in
             let waiting = one.backlog.map { visit.number(Int(clamping: $0)) } ?? "–"
             return """
                 <tr><th scope="row"><a href="\(visit.link("cluster/" + one.territory))">\
@@ -103,7 +102,7 @@ struct Cluster: Page {
     }
 
     private func report(_ report: NodeReportAnswer?, _ visit: Visit) -> [HTML] {
-        guard let report else { return NodeReportRows.columns.map { _ in "<td>–</td>" } }
+        guard let report else { return NodeReportRows.columns.map { _ in "<td>\(visit(FieldWords.notKnown))</td>" } }
         return NodeReportRows(report: report, visit: visit).main.map { "<td>\($0.html)</td>" }
     }
 
