@@ -58,6 +58,7 @@ package final class CentreKeys: Sendable {
     let opener: BlockOpener
     let store: CentreStore
     let logger: Logger
+    let imports: KeyImport
 
     struct State {
         var next: UInt64 = 1
@@ -73,10 +74,6 @@ package final class CentreKeys: Sendable {
         var deleted: Set<String> = []
         /// For each officer's secret that no decision refers to, the time since which this has been so.
         var unnamedSince: [String: ContinuousClock.Instant] = [:]
-        /// Parts of a keyring copy whose last part has not arrived.
-        var parts: [KeyringCopy] = []
-        /// Result of `missingBefore`, after the first call.
-        var missingBefore: LogIndex?
     }
 
     let state = Mutex(State())
@@ -91,6 +88,7 @@ package final class CentreKeys: Sendable {
         self.opener = opener
         self.store = store
         self.logger = logger
+        imports = KeyImport(keyring: keyring)
     }
 
     /// Returns the name of an epoch's private key in the keyring. The name contains the public key, because two leaders
@@ -136,11 +134,8 @@ package final class CentreKeys: Sendable {
     }
 
     /// Stores keys from another node of the centre. The keys are durable on return.
-    func merge(_ received: KeyringCopy) throws(StorageError) {
-        let (copy, asOf) = Self.withoutNote(received)
-        // Record the index first: an interruption must not leave key trees stored without it.
-        if try lacksTree(of: copy) { try noteReceived(asOf: asOf) }
-        let new = try keyring.merge(copy)
+    func merge(_ copy: KeyringCopy) throws(StorageError) {
+        let new = try imports.merge(copy)
         if !new.isEmpty {
             for (author, tree) in try keyring.trees() where new.contains(author) {
                 opener.learn(author: author, tree: tree)

@@ -110,14 +110,14 @@ package final class GroupMessages: Sendable {
     /// them.
     private func lacksKeys(before index: LogIndex) -> Bool {
         // A node that cannot read its keyring must not derive rows that can differ.
-        guard let missing = try? keys.missingBefore() else { return true }
+        guard let missing = try? keys.imports.missingBefore() else { return true }
         return index < missing && node.published.applied < missing
     }
 
     private func take(_ received: PeerMessage, from peer: ReplicaID) {
         var message = received
         if case .keys(let number, let part) = received {
-            guard let copy = keys.gathered(part) else { return }
+            guard let copy = keys.imports.gathered(part) else { return }
             message = .keys(number: number, copy)
         }
         do throws(StorageError) {

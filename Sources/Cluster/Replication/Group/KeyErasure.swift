@@ -5,7 +5,6 @@ import NodeBase
 import Records
 import Roles
 package import Storage
-import Synchronization
 import Vault
 package import Wire
 
@@ -103,72 +102,20 @@ extension KeyringCopy {
 
 /// Copies of the keys for other nodes of the centre.
 extension CentreKeys {
-    /// Name of the log index up to which the sender of a copy had deleted keys.
-    private static let asOf = "keys as of"
-    /// Name of the item that holds a part's number and the total number of parts.
-    private static let part = "part"
-
     /// Adds a note of the last destruction order whose keys were deleted, and splits a large copy. Before the first
     /// destruction the copy is unchanged.
     func parted(_ copy: KeyringCopy) throws(StorageError) -> [KeyringCopy] {
         let erased = try erased()
         guard erased.number > 0 else { return [copy] }
         var last = copy
-        last.secrets.append(.init(name: Self.asOf, bytes: erased.bytes))
+        last.secrets.append(.init(name: KeyImport.asOf, bytes: erased.bytes))
         var parts = last.parts
         guard parts.count > 1 else { return parts }
         for place in parts.indices {
             let bytes = bigEndianBytes(UInt64(place)) + bigEndianBytes(UInt64(parts.count))
-            parts[place].secrets.append(.init(name: Self.part, bytes: bytes))
+            parts[place].secrets.append(.init(name: KeyImport.part, bytes: bytes))
         }
         return parts
-    }
-
-    /// Returns the whole copy after its last part; nil before, and if a part is missing. The node then asks again.
-    func gathered(_ copy: KeyringCopy) -> KeyringCopy? {
-        guard let note = copy.secrets.first(where: { $0.name == Self.part }) else { return copy }
-        let (place, count) = (Erased(bytes: note.bytes).number, Erased(bytes: note.bytes).index.number)
-        var own = copy
-        own.secrets.removeAll { $0.name == Self.part }
-        return state.withLock { state in
-            if place == 0 { state.parts = [] }
-            guard place == UInt64(state.parts.count) else {
-                state.parts = []
-                return nil
-            }
-            state.parts.append(own)
-            guard place + 1 == count else { return nil }
-            defer { state.parts = [] }
-            return KeyringCopy(joining: state.parts)
-        }
-    }
-
-    /// Returns a copy without the sender's note, and the log index in that note.
-    static func withoutNote(_ copy: KeyringCopy) -> (copy: KeyringCopy, asOf: LogIndex) {
-        var plain = copy
-        plain.secrets.removeAll { $0.name == asOf }
-        return (plain, copy.secrets.first { $0.name == asOf }.map { Erased(bytes: $0.bytes).index } ?? 0)
-    }
-
-    /// Returns true if a copy has the tree of an author whose tree is missing here.
-    func lacksTree(of copy: KeyringCopy) throws(StorageError) -> Bool {
-        guard !copy.nodes.isEmpty else { return false }
-        return !Set(copy.nodes.map(\.author)).isSubset(of: try keyring.authors())
-    }
-
-    func noteReceived(asOf index: LogIndex) throws(StorageError) {
-        guard index > (try missingBefore()) else { return }
-        try keyring.store(Erased(index: index).bytes, name: Self.asOf)
-        state.withLock { $0.missingBefore = index }
-    }
-
-    /// Log index before which this node cannot decrypt all data that the entries there describe. It must not apply
-    /// them, because its rows would differ from those of the others, and needs a Raft snapshot instead.
-    func missingBefore() throws(StorageError) -> LogIndex {
-        if let known = state.withLock({ $0.missingBefore }) { return known }
-        let index = try keyring.secret(Self.asOf).map { Erased(bytes: $0).index } ?? 0
-        state.withLock { $0.missingBefore = index }
-        return index
     }
 }
 
