@@ -1,0 +1,140 @@
+package import CentreState
+import Consensus
+package import Logging
+package import NodeBase
+package import Storage
+import Synchronization
+
+/// Detects damage of a member's store, at the start and afterwards, and orders the repair (`StoreFetch`).
+///
+/// A sole voter orders none: no other store is known to have its last entries. It keeps serving the sound pages.
+package final class StoreDamageWatch: Sendable {
+    private struct State {
+        var store: CentreStore?
+        var finding: String?
+        /// True if other members have a copy of the store.
+        var hasCopies = false
+        var isOrdered = false
+    }
+
+    /// Next steps for a member that can get no copy.
+    package static let remedy = """
+        Stop the node and run `esep node verify`: `--repair` mends a damaged index. Otherwise continue from another \
+        member (`esep centre recover --help`), or from a backup (`esep backup restore --help`).
+        """
+
+    private let directory: NodeDirectory
+    private let configuration: NodeConfiguration
+    private let logger: Logger
+    private let state = Mutex(State())
+
+    package init(_ files: OpenedFiles, logger: Logger) {
+        (directory, configuration) = (files.directory, files.configuration)
+        self.logger = logger
+    }
+
+    /// First damage that any user of the store has met; nil if there is none.
+    package var finding: String? {
+        let (known, store) = state.withLock { ($0.finding, $0.store) }
+        guard known == nil, let store else { return known }
+        if let damage = store.damage { note(damage) } else { note(LastBackup.load(directory).storeDamage) }
+        return state.withLock { $0.finding }
+    }
+
+    private func note(_ finding: String?) { state.withLock { $0.finding = $0.finding ?? finding } }
+
+    private func note(_ error: StorageError) {
+        if case .damaged(_, let what) = error { note(what) } else { note("\(error)") }
+    }
+
+    // MARK: At the start
+
+    /// Runs the code that opens the store, and notes the damage for which it fails.
+    package func opening<Parts>(_ open: () throws(StorageError) -> Parts) throws(StorageError) -> Parts {
+        do throws(StorageError) {
+            return try open()
+        } catch {
+            if case .damaged(directory.store, _) = error, error.isPageDamage { note(error) }
+            throw error
+        }
+    }
+
+    /// Begins to watch the open store.
+    package func attach(_ store: CentreStore, beside log: RaftStore) throws(StorageError) {
+        state.withLock { $0.store = store }
+        let applied = try store.applied()
+        let stored = log.stored(applied: applied)
+        follow(stored.membership)
+        // SQLite takes a damaged frame for the end of the write-ahead log, and silently drops the later commits.
+        if applied < stored.base.mark.index {
+            note("it ends at entry \(applied), although it had stored entry \(stored.base.mark.index)")
+        }
+    }
+
+    /// Orders the repair if the store is damaged, and closes the store. Returns false if no repair is ordered.
+    package func orderRepairAfterFailedStart() throws(StorageError) -> Bool {
+        // The error of the start says more than that of a second attempt to read the log.
+        guard finding != nil, let log = try? StoredState(ofLogIn: directory, owner: configuration.owner) else {
+            return false
+        }
+        follow(log.membership)
+        guard try orderRepair() else { return false }
+        if let store = state.withLock({ $0.store.take() }) {
+            // Both files are about to be replaced, so an error loses nothing.
+            try? store.index.close()
+            try? store.close()
+        }
+        return true
+    }
+
+    // MARK: While the node runs
+
+    /// Restarts the node for the repair as soon as there is a finding. Runs until the task is cancelled.
+    package func run(_ node: CentreNode, _ restart: CentreRestart) async throws(StorageError) {
+        var isLogged = false
+        while (try? await Task.sleep(for: .milliseconds(200))) != nil {
+            if let membership = node.published.membership { follow(membership) }
+            if try orderRepair() {
+                restart.reopen()
+            } else if !isLogged, let warning {
+                isLogged = true
+                logger.error("\(warning)")
+            }
+        }
+    }
+
+    /// Warning of a member that keeps its damaged store; nil for any other.
+    package var warning: String? {
+        guard !state.withLock({ $0.hasCopies }), let finding else { return nil }
+        return "\(directory.store) is damaged: \(finding). Requests that need this part fail. \(Self.remedy)"
+    }
+
+    /// Orders the repair if the store is damaged and another member can send a copy. Returns true if it is ordered.
+    package func orderRepair() throws(StorageError) -> Bool {
+        if state.withLock({ $0.isOrdered }) { return true }
+        guard let finding, state.withLock({ $0.hasCopies }) else { return false }
+        try StoreRepairOrder.give(in: directory, finding: finding)
+        state.withLock { $0.isOrdered = true }
+        logger.error("\(directory.store) is damaged: \(finding). The node stops using it, and fetches a Raft snapshot")
+        return true
+    }
+
+    private func follow(_ membership: Membership) {
+        let own = ReplicaID(UInt64(configuration.author))
+        let hasCopies = membership.isMember(own) && !membership.isSoleVoter(own)
+        state.withLock { state in
+            state.hasCopies = hasCopies
+            state.store?.stopApplyingAtDamage(hasCopies)
+        }
+    }
+}
+
+extension StoredState {
+    /// Reads the Raft log without a store, and changes nothing. Throws if the log may lack an acknowledged entry or a
+    /// vote, because a snapshot would hide that loss.
+    init(ofLogIn directory: NodeDirectory, owner: FileOwner) throws(StorageError) {
+        let log = try RaftStore(folder: directory.raftLog, owner: owner, applied: nil, use: .readOnly)
+        if let damage = log.damage { throw .damagedLog(folder: directory.raftLog, what: "\(damage)") }
+        self = log.stored(applied: 0)
+    }
+}
