@@ -25,8 +25,11 @@ final class AcknowledgedIndexFile: Sendable {
     private let lastSlot = Mutex(0)
     private static let slotBytes = 32
 
+    /// Opens the file `told` in the folder of a store.
+    ///
     /// - Parameter isReadOnly: true for a command that only reads: the file is opened read-only and not created.
-    init(path: String, isReadOnly: Bool = false) throws(StorageError) {
+    init(beside store: String, isReadOnly: Bool) throws(StorageError) {
+        let path = (store.lastIndex(of: "/").map { String(store[...$0]) } ?? "") + "told"
         self.path = path
         descriptor = open(path, (isReadOnly ? O_RDONLY : O_RDWR | O_CREAT) | O_CLOEXEC, 0o600)
         guard descriptor >= 0 || isReadOnly && errno == ENOENT else { throw SmallFile.failure(path) }

@@ -1,4 +1,4 @@
-import Records
+package import Records
 import Roles
 package import Storage
 import StoreBase
@@ -8,8 +8,7 @@ import Wire
 
 /// Copies entries from another copy of the node's directory (design, "Lost data").
 extension TerritoryStore {
-    /// Limits for one read from the other copy.
-    private static let bytesAtOnce = 1 << 20
+    /// Limit for one read of the other copy's table `aside`.
     private static let rowsAtOnce = 256
 
     /// Sets aside the entries that only the other copy holds. The node moves them into its log at the next start. The
@@ -17,25 +16,29 @@ extension TerritoryStore {
     /// nothing.
     ///
     /// - Parameter isTrial: true to count the entries without storing them.
-    package func adopt(_ other: TerritoryStore, isTrial: Bool) throws(StorageError) -> Adoption {
+    package func adopt(_ other: AdoptedShard, isTrial: Bool) throws(StorageError) -> Adoption {
         var adoption = Adoption(isTrial: isTrial)
-        if !isTrial {
-            // The adopted cards can need an edition that the centre has lost.
-            let decisions = try other.file.read(LostActs.adoptable)
-            try file.transaction { try LostActs.adopt(decisions, $0) }
+        // The adopted cards can need an edition that the centre has lost.
+        let decisions = try other.read { store throws(StorageError) -> [LostActs.Row]? in
+            try store.file.read(LostActs.adoptable)
         }
-        try adoptAside(of: other, &adoption)
-        let state = other.recovered
+        adoption.lacksDecisions = decisions == nil
+        if let decisions, !isTrial { try file.transaction { try LostActs.adopt(decisions, $0) } }
+        let isAsideRead = try adoptAside(of: other, &adoption)
+        adoption.lacksQuarantined = !isAsideRead && other.mayHaveWaitingEntries
         var end: Origin?
-        // A log that another node still writes is not lost.
-        for former in state.formers where former.local > 0 && former.kind != .partner {
-            let common = Frontier(author: former.author.number, index: former.held, digest: former.digest)
-            end = try adopt(logOf: former.author, after: common, through: former.local, of: other, from: end, &adoption)
+        for log in other.logs { end = try adopt(log, of: other, from: end, &adoption) }
+        for (author, range) in adoption.lost {
+            let numbers = try other.read { store throws(StorageError) -> [String]? in
+                try store.numbers(of: author, range)
+            }
+            adoption.lostCards += numbers ?? []
         }
-        let author = other.seat.author
-        let common = Frontier(author: author.number, index: state.frontier, digest: state.frontierDigest)
-        _ = try adopt(logOf: author, after: common, through: state.last, of: other, from: end, &adoption)
         return adoption
+    }
+
+    package func adopt(_ other: TerritoryStore, isTrial: Bool) throws(StorageError) -> Adoption {
+        try adopt(AdoptedShard(other), isTrial: isTrial)
     }
 
     /// Lets adopted entries wait until the node has received its whole downlink. A new node does not know before which
@@ -51,34 +54,46 @@ extension TerritoryStore {
 
     // MARK: Logs
 
-    /// - Parameters:
-    ///   - common: entry that the centre has acknowledged, so both copies should hold it. If this shard does not, the
-    ///     log is compared from the beginning.
-    ///   - former: last entry of the log that this one continues.
+    /// Compares a log from the entry that the centre has acknowledged, which both copies should hold. If this shard
+    /// does not, the log is compared from the beginning.
+    ///
+    /// - Parameter former: last entry of the log that this one continues.
     /// - Returns: the last entry of the log.
     private func adopt(
-        logOf author: AuthorNumber, after common: Frontier, through last: EntryIndex, of other: TerritoryStore,
-        from former: Origin?, _ adoption: inout Adoption
+        _ source: AdoptedShard.Log, of other: AdoptedShard, from former: Origin?, _ adoption: inout Adoption
     ) throws(StorageError) -> Origin {
+        let author = source.author
         let past = TerritorySeat(cluster: seat.cluster, territory: seat.territory, author: author, seat: 1)
-        let number = other.seat.number(of: author, other.recovered.formers) ?? 0
-        var log = AdoptedLog(author: author, seat: number, former: former)
-        log.chain = try file.read { connection in
-            let own = try Self.digest(connection, past, at: common.index)
-            return own == common.digest
-                ? LogChain(index: common.index, digest: common.digest)
-                : LogChain.genesis(cluster: seat.cluster, author: author.number)
+        var log = AdoptedLog(author: author, seat: source.seat, former: former)
+        log.chain = try file.read { connection -> LogChain in
+            guard let common = source.digest, try Self.digest(connection, past, at: source.acknowledged) == common
+            else { return LogChain.genesis(cluster: seat.cluster, author: author.number) }
+            return LogChain(index: source.acknowledged, digest: common)
         }
-        while log.chain.index < last {
+        log.salt = try salt(of: LogAddress(author: author, index: log.chain.index)) ?? 0
+        // After a lost entry, the digests differ from the true ones until the next stored digest. They still identify
+        // each entry, so a repeated adoption adds nothing.
+        var hasTrueDigests = true
+        while log.chain.index < source.last {
             let first = LogAddress(author: author, index: log.chain.index + 1)
-            let entries = try other.readLog(of: author, from: first.index, maximumBytes: Self.bytesAtOnce)
-            guard !entries.isEmpty else {
-                throw .damaged(
-                    file: other.file.path, what: "entry \(first.index) of author \(author.number) is missing")
+            let entries = try other.entries(from: first, through: source.last, endsAtDigest: !hasTrueDigests)
+            if entries.isEmpty {
+                if first.index > source.acknowledged { adoption.lose(first) }
+                log.chain.extend([0])
+                hasTrueDigests = false
+            } else {
+                let stored = try other.read { store throws(StorageError) -> UInt64? in try store.salt(of: first) }
+                log.salt = stored ?? log.salt
+                let read = try other.read { store throws(StorageError) -> [Serial?]? in
+                    try store.confirmedNumbers(from: first, count: entries.count)
+                }
+                let confirmed = read ?? [Serial?](repeating: nil, count: entries.count)
+                try adopt(zip(entries, confirmed).map { ($0, $1) }, &log, &adoption)
             }
-            let salt = try other.entry(first)?.nonceSalt ?? 0
-            let confirmed = try other.confirmedNumbers(from: first, count: entries.count)
-            try adopt(zip(entries, confirmed).map { ($0, $1) }, salt: salt, &log, &adoption)
+            if !hasTrueDigests, let digest = try other.digest(after: log.end.at) {
+                log.chain = LogChain(index: log.chain.index, digest: digest)
+                hasTrueDigests = true
+            }
         }
         return log.end
     }
@@ -86,19 +101,18 @@ extension TerritoryStore {
     /// Sets aside those of the next entries of the other copy's log that this shard lacks. Calling it twice changes
     /// nothing.
     private func adopt(
-        _ entries: [(bytes: [UInt8], confirmed: Serial?)], salt: UInt64, _ begunLog: inout AdoptedLog,
+        _ entries: [(bytes: [UInt8], confirmed: Serial?)], _ begunLog: inout AdoptedLog,
         _ begun: inout Adoption
     ) throws(StorageError) {
         let before = (begunLog, begun)
         (begunLog, begun) = try file.transaction { connection in
             var (log, adoption) = before
-            var salt = salt
             let held = try connection.statement("SELECT bytes FROM entries WHERE at = ?")
             for (bytes, confirmed) in entries {
                 let previous = log.end
                 log.chain.extend(bytes)
                 let at = LogAddress(author: log.author, index: log.chain.index)
-                if case .control(.started(let drawn, _))? = (try? EntryCodec.decode(bytes))?.body { salt = drawn }
+                if case .control(.started(let drawn, _))? = (try? EntryCodec.decode(bytes))?.body { log.salt = drawn }
                 if log.isCommon {
                     held.bind(at.packed)
                     log.isCommon = try held.next() && held.bytes(0) == bytes
@@ -106,7 +120,8 @@ extension TerritoryStore {
                     if log.isCommon { continue }
                 }
                 let entry = QuarantineEntry(
-                    at: at, digest: log.chain.digest, salt: salt, bytes: bytes, seat: log.seat, confirmed: confirmed)
+                    at: at, digest: log.chain.digest, salt: log.salt, bytes: bytes, seat: log.seat, confirmed: confirmed
+                )
                 try adoption.take(entry, after: previous, &log.run, connection, of: seat)
             }
             return (log, adoption)
@@ -126,16 +141,22 @@ extension TerritoryStore {
     // MARK: What was set aside there
 
     /// Copies the other copy's table `aside`, including moved entries, because waiting entries may refer to them.
-    private func adoptAside(of other: TerritoryStore, _ begun: inout Adoption) throws(StorageError) {
+    ///
+    /// - Returns: false if damage has ended the copy early.
+    private func adoptAside(of other: AdoptedShard, _ begun: inout Adoption) throws(StorageError) -> Bool {
         var runs: [Int64: (run: QuarantineRun, before: Origin?)] = [:]
         var last: Int64 = 0
         while true {
-            let rows = try other.aside.all(after: last, limit: Self.rowsAtOnce)
-            guard let end = rows.last else { return }
-            last = end.row
-            for row in rows where runs[row.source] == nil {
-                runs[row.source] = (QuarantineRun(), try other.aside.entry(beforeSource: row.source))
+            let read = try other.read { store throws(StorageError) -> [QuarantineEntry]? in
+                let rows = try store.aside.all(after: last, limit: Self.rowsAtOnce)
+                for row in rows where runs[row.source] == nil {
+                    runs[row.source] = (QuarantineRun(), try store.aside.entry(beforeSource: row.source))
+                }
+                return rows
             }
+            guard let rows = read else { return false }
+            guard let end = rows.last else { return true }
+            last = end.row
             let before = (runs, begun)
             (runs, begun) = try file.transaction { connection in
                 var (runs, adoption) = before
@@ -158,6 +179,8 @@ private struct AdoptedLog {
     /// Last entry of the log that this one continues. Its author's entries refer to that log, too.
     let former: Origin?
     var chain = LogChain(index: 0, digest: Digest.of([]))
+    /// Salt of the nonces in the next entry.
+    var salt: UInt64 = 0
     var isCommon = true
     var run = QuarantineRun()
 
@@ -172,10 +195,26 @@ private struct AdoptedLog {
 package struct Adoption: Sendable {
     /// Number of entries that were set aside. The node moves them at its next start.
     package private(set) var count: UInt64 = 0
+    /// Entries that damage has destroyed, and that the centre had not acknowledged.
+    package private(set) var lost: [(author: AuthorNumber, range: ClosedRange<EntryIndex>)] = []
+    /// Provisional numbers of the cards among them, as far as the numbers can be read.
+    package fileprivate(set) var lostCards: [String] = []
+    /// True if damage hides entries that the other node had yet to move into its log.
+    package fileprivate(set) var lacksQuarantined = false
+    /// True if damage hides the centre's decisions that the other node has kept.
+    package fileprivate(set) var lacksDecisions = false
     private let isTrial: Bool
 
     fileprivate init(isTrial: Bool) {
         self.isTrial = isTrial
+    }
+
+    fileprivate mutating func lose(_ at: LogAddress) {
+        if let (author, range) = lost.last, author == at.author, range.upperBound + 1 == at.index {
+            lost[lost.count - 1].range = range.lowerBound...at.index
+        } else {
+            lost.append((at.author, at.index...at.index))
+        }
     }
 
     fileprivate mutating func take(

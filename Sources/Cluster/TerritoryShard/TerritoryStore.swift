@@ -45,8 +45,7 @@ package final class TerritoryStore: Sendable {
         let file = try DatabaseFile(
             path: path, schema: TerritorySchema.schema, owner: owner, durability: .durable, isReadOnly: isReadOnly)
         self.file = file
-        let folder = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
-        let toldMark = try AcknowledgedIndexFile(path: folder + "told", isReadOnly: isReadOnly)
+        let toldMark = try AcknowledgedIndexFile(beside: path, isReadOnly: isReadOnly)
         self.toldMark = toldMark
         if !formers.isEmpty {
             let mark = formers.map { [toldMark] in toldMark.lastAcknowledged(by: $0.author) }.max() ?? 0
@@ -62,6 +61,8 @@ package final class TerritoryStore: Sendable {
         toldIndex = toldMark.lastAcknowledged(by: seat.author.number)
         recovered = state
     }
+
+    package var pages: DatabasePages { DatabasePages(file) }
 
     package func close() throws(StorageError) {
         try file.close()

@@ -5,6 +5,10 @@ package struct AdoptReport: Hashable, Sendable {
     package var last: UInt64
     /// Number of entries that only that copy has.
     package var entries: UInt64
+    /// Unsent parts of that copy that damage has destroyed, such as `entries 12 to 19 of author 4`.
+    package var lost: [String] = []
+    /// Provisional numbers of the lost cards, as far as the numbers can be read.
+    package var lostCards: [String] = []
 
     package init(author: UInt32, last: UInt64, entries: UInt64) {
         self.author = author

@@ -18,6 +18,8 @@ struct NodeAdopt: Command {
             A centre that was restored from a backup does not know nodes that joined later. Stop such a node, and join \
             a new one with `esep node join --rebuild`. Before its first start, give the directory of the old one here.
 
+            A damaged directory gives all entries on its intact pages. The command names the unsent ones that are lost.
+
               esep node adopt /mnt/fenced/kz-75-1 --data /var/lib/esep/kz-75-1 --dry-run
             """)
 
@@ -51,7 +53,13 @@ struct Adoption {
                 .members([
                     "author": .count(UInt64(report.author)), "last": .count(report.last),
                     "entries": .count(report.entries), "dry_run": .bool(isTrial),
+                    "lost": .array(report.lost.map { .string($0) }),
+                    "lost_cards": .array(report.lostCards.map { .string($0) }),
                 ]))
+        }
+        for part in report.lost { Console.say("warning: that copy is damaged, and has lost \(part).") }
+        if !report.lostCards.isEmpty {
+            Console.say("Have the senders resubmit these cards: \(report.lostCards.joined(separator: ", ")).")
         }
         let what = "\(report.entries) entries of author \(report.author) are only in that copy"
         guard report.entries > 0 else { return Console.say("\(what): nothing to take over.") }

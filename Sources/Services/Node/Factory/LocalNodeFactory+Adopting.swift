@@ -67,16 +67,14 @@ extension LocalNodeFactory {
             let lock = try DirectoryLock(directory: directory.root.path, isReadOnly: true)
             defer { withExtendedLifetime(lock) {} }
             let store = try TerritoryStore(path: files.directory.store, seat: own.territorySeat, formers: own.logs)
-            let foreign = try TerritoryStore(
-                path: directory.store, seat: other.territorySeat, formers: other.logs, isReadOnly: true)
+            let foreign = try AdoptedShard(path: directory.store, seat: other.territorySeat, formers: other.logs)
             if isLostSeat, !isTrial { try store.awaitDownlink() }
             let adoption = try store.adopt(foreign, isTrial: isTrial)
-            let last = foreign.recovered.last
             let lost = try store.aside.blocksWithoutKey(in: files.keyring)
             let doubted = try Self.undecrypted(in: store, by: files.keyring, dictionaries)
             try foreign.close()
             try store.close()
-            return (AdoptReport(author: other.author, last: last, entries: adoption.count), lost, doubted)
+            return (AdoptReport(adoption, author: other.author, last: foreign.last), lost, doubted)
         }
         if !lost.isEmpty || !doubted.isEmpty, !isTrial {
             try Self.regain(lost, doubted, files.keyring, from: copy, dictionaries)
@@ -162,6 +160,18 @@ extension LocalNodeFactory {
             keys.punctured.removeAll { !authors.contains($0.author) }
             return keys
         }
+    }
+}
+
+extension AdoptReport {
+    fileprivate init(_ adoption: Adoption, author: UInt32, last: UInt64) {
+        self.init(author: author, last: last, entries: adoption.count)
+        lost = adoption.lost.map {
+            "entries \($0.range.lowerBound) to \($0.range.upperBound) of author \($0.author.number)"
+        }
+        if adoption.lacksQuarantined { lost.append("any entries that waited to be moved into that log") }
+        if adoption.lacksDecisions { lost.append("its copy of the centre's decisions, which the centre sends again") }
+        lostCards = adoption.lostCards
     }
 }
 
