@@ -33,6 +33,16 @@ package struct Arrivals: Sendable {
     /// A sentence for each refused log.
     package var refusals: [String] { nodes.compactMap(\.refusalWarning) }
 
+    /// A sentence for each node whose last report names a damaged file.
+    package var damage: [String] {
+        nodes.compactMap { one -> String? in
+            guard let file = one.report?.damagedFile else { return nil }
+            let warning: Sentence =
+                "The file \(file) of \(one.node) is damaged: `esep node status` there says how to restore it."
+            return warning.text
+        }
+    }
+
     /// Sentences about nodes that need an operator. One office without a line is normal, but most offices are not.
     package var concerns: [String] {
         func away(forSeconds seconds: UInt64) -> [TerritoryAnswer] {

@@ -48,6 +48,8 @@ package struct NodeDirectory: Sendable {
     package var refusedHead: String { path("head.refused") }
     /// Time of a territory's last contact with the centre (see `LastContact`).
     package var lastContact: String { path("last-contact") }
+    /// Progress of the background scan (see `PageScan`).
+    var pageScan: String { path("page-scan.json") }
     /// Number of cards that a territory's node refused (see `RefusedCards`).
     var refusedCards: String { path("refused-cards") }
     /// List of a territory's open proceedings (see `SavedProceedings`).

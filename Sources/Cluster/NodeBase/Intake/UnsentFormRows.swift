@@ -21,6 +21,9 @@ package struct UnsentFormRows {
 
     private var file: FormFile? { try? opened.get() }
 
+    /// Empty if the file cannot be opened.
+    package var pages: [DatabasePages] { file.map { [$0.pages] } ?? [] }
+
     package func all(acts: Int, now: UInt64) throws(StorageError) -> [Int64: [UInt8]] {
         try failures.watching { () throws(StorageError) in try opened.get().all(acts: acts, now: now) }
     }

@@ -13,11 +13,14 @@ package struct NodeReporting: Sendable {
     let backups: Backups
     let refused: RefusedCards
     let node: TerritoryNode
+    let scan: PageScan
 
     package init(
-        files: OpenedFiles, certificate: OwnCertificate, backups: Backups, refused: RefusedCards, node: TerritoryNode
+        files: OpenedFiles, certificate: OwnCertificate, backups: Backups, refused: RefusedCards, node: TerritoryNode,
+        scan: PageScan
     ) {
         self.node = node
+        self.scan = scan
         self.files = files
         self.certificate = certificate
         self.backups = backups
@@ -48,16 +51,18 @@ package struct NodeReporting: Sendable {
                 last = report
             }
             // An operator who has made a backup waits for the centre's warning to end, so that is reported at once. So
-            // is a lost or regained partner copy.
+            // is a lost or regained partner copy, and damage.
             let end = ContinuousClock.now + Self.pause
             repeat {
                 do { try await Task.sleep(for: .seconds(2)) } catch { return }
             } while .now < end
                 && LastBackup.load(files.directory).restorable?.moment ?? 0 == report.backup.milliseconds
                 && LastBackup.load(files.directory).oldestKeys == report.oldestKeysMilliseconds
-                && node.partner?.copies ?? 0 == report.copies
+                && node.partner?.copies ?? 0 == report.copies && damagedFile == report.damagedFile
         }
     }
+
+    private var damagedFile: String { scan.findings.first?.file ?? "" }
 
     package var report: NodeReport {
         var report = NodeReport(files, certificate, backups)
@@ -67,6 +72,7 @@ package struct NodeReporting: Sendable {
             }
         }
         report.refused = refused.rows
+        report.damagedFile = damagedFile
         if let partner = node.partner {
             (report.copies, report.oneCopySince) = (UInt32(partner.copies), partner.oneCopySince ?? 0)
         }
@@ -111,6 +117,7 @@ extension NodeReportAnswer {
         self.init(at: Moments.text(milliseconds: now), release: release, highestLevel: UInt64(level.number))
         diskFreeBytes = report.freeBytes
         lacksChecksums = report.lacksChecksums
+        if !report.damagedFile.isEmpty { damagedFile = Masking.text(String(report.damagedFile.prefix(32))) }
         certificateEnd = Moments.text(milliseconds: report.certificateEnd * 1_000)
         backup = Outcome(report.backup)
         rehearsal = Outcome(report.rehearsal)

@@ -19,6 +19,11 @@ struct NodePanel {
         if let backup = node.backup {
             rows.append((Self.backup, AuditedReadWords(visit).moment(backup.madeAt)))
         }
+        if let pass = node.pageScan {
+            let unchecked = pass.uncheckedFiles.joined(separator: ", ")
+            let gap = unchecked.isEmpty ? "" : " (\(visit(Self.unchecked)): \(unchecked))"
+            rows.append((Self.scan, AuditedReadWords(visit).moment(pass.completedAt) + gap))
+        }
         let shown: [HTML] = rows.map { name, text in "<dt>\(visit(name))</dt><dd>\(text)</dd>" }
         let warnings = ([node.reason] + node.warnings).filter { !$0.isEmpty }.map { ClusterWords.warning($0, visit) }
         return """
@@ -38,5 +43,8 @@ struct NodePanel {
         en: "Last backup", kk: "Соңғы сақтық көшірме", ru: "Последняя резервная копия")
     static let copies = Labels(
         en: "Copies of each new card", kk: "Жаңа нөмірдің көшірмелері", ru: "Экземпляров нового номера")
+    private static let scan = Labels(
+        en: "Last check of the files", kk: "Файлдардың соңғы тексерілуі", ru: "Последняя проверка файлов")
+    private static let unchecked = Labels(en: "not checked", kk: "тексерілмеген", ru: "не проверены")
     private static let records = Labels(en: "Records", kk: "Жазбалар", ru: "Записей")
 }

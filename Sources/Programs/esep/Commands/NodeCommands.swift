@@ -256,6 +256,11 @@ struct NodeStatusCommand: NodeCommand {
             let result = rehearsal.fault == nil ? "passed" : "failed"
             table.add("last rehearsal", "\(LocalTime.text(rehearsal.at)), \(result)")
         }
+        if let pass = status.pageScan {
+            let unchecked = pass.uncheckedFiles.joined(separator: ", ")
+            let gap = unchecked.isEmpty ? "" : ", except files without checksums: \(unchecked)"
+            table.add("last page scan", LocalTime.text(pass.completedAt) + gap)
+        }
         if status.role == "centre" { table.add("refused messages", DisplayText.grouped(status.refusedMessages)) }
         Console.say(table.text)
         for warning in status.warnings { Console.say("warning: \(warning)") }

@@ -340,6 +340,7 @@ package struct MemberOperations {
         let arrivals = Arrivals(try overview.lines(now: SystemClock.wallMilliseconds))
         check.arrivals = arrivals.heading
         check.refusedLogs = arrivals.refusals
+        check.damagedNodes = arrivals.damage
         let own = health()
         check.outage = own.outage
         let members = await MemberHealth.collect(from: Array(known.live), own: own, peers)

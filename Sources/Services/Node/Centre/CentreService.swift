@@ -66,6 +66,7 @@ final class CentreService: SignalledNode {
     let delivery = CredentialDelivery()
     private let approvalOutcomes = ApprovalOutcomes()
     let backups: Backups
+    let scan: PageScan
     private let rewrite: MemberRewrite
     let nodeReports: KnownReports
 
@@ -142,7 +143,9 @@ final class CentreService: SignalledNode {
         lead = GroupLeadership(
             store: store, node: node, peers: peers, addresses: addresses, outside: outside, sender: copies.sender,
             leaves: parts.leaves, stopping: stopping, logger: logger)
-        forms = UnsentFormRows(files, logger)
+        let forms = UnsentFormRows(files, logger)
+        self.forms = forms
+        scan = PageScan(files, store: parts.store.pages, index: parts.store.indexPages, forms: forms, logger: logger)
         backups = Backups(files, of: node, logger: logger)
         rewrite = MemberRewrite(
             old: files.oldFiles, store: store, node: node, peers: peers, backups: backups, restart: restart,
@@ -206,6 +209,7 @@ final class CentreService: SignalledNode {
                 startAdministration(in: &group)
                 startLegalDuties(in: &group)
                 group.addTask { await questions.answerQuestions() }
+                group.addTask { await self.scan.run() }
                 group.addTask { await self.storedOutage.watch(self.store, self.node) }
                 group.addTask { await self.jumps.watch(self.logger) { self.restart.reopen() } }
                 group.addTask { try await self.damage.run(self.node, self.restart) }

@@ -1,3 +1,4 @@
+import Contract
 import NodeBase
 import Records
 import Replication
@@ -13,6 +14,16 @@ extension TerritoryService {
         } catch {
             noteUnread(at)
             throw NodeError(error)
+        }
+    }
+
+    /// Reads a part of the status. Returns nil if a damaged page prevents that, because the status must name the damage.
+    func unlessPageIsDamaged<Value>(_ read: () async throws(NodeError) -> Value?) async throws(NodeError) -> Value? {
+        do throws(NodeError) {
+            return try await read()
+        } catch {
+            guard error.isDamage, !scan.findings.isEmpty else { throw error }
+            return nil
         }
     }
 

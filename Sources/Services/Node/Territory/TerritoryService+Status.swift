@@ -40,10 +40,19 @@ extension TerritoryService {
         status.records = records
         status.entries = standing.state.last
         status.level = UInt64(Release.level)
-        status.seating = try await seating()
+        status.seating = try await unlessPageIsDamaged { () async throws(NodeError) -> SeatingAnswer? in
+            try await seating()
+        }
         status.warnings += [HeadWitness.refusal(files.directory)].compactMap(\.self) + signIns.warnings
-        status.add(inShard: try unread(last: standing.state.last), aside: node.moving.unread)
-        status.warnings = try renumberingWarnings() + status.warnings
+        let unopened = try await unlessPageIsDamaged { () async throws(NodeError) -> UnreadableData? in
+            try unread(last: standing.state.last)
+        }
+        status.add(inShard: unopened ?? UnreadableData(), aside: node.moving.unread)
+        let renumbered = try await unlessPageIsDamaged { () async throws(NodeError) -> [String]? in
+            try renumberingWarnings()
+        }
+        status.warnings = (renumbered ?? []) + status.warnings
+        status.add(scan)
         if let reason = standing.logRefusal {
             let warning: Sentence = """
                 The centre refuses the log of this node: \(reason). Cards are still registered, but do not reach the \

@@ -45,6 +45,7 @@ final class TerritoryService: SignalledNode, DocumentService {
     private let reseating: TerritoryReseating
     private let indexing: TerritoryIndexing
     let backups: Backups
+    let scan: PageScan
 
     init(_ files: OpenedFiles, catalogue: Catalogue, peer: String?, copies: Int, logger: Logger) throws(NodeError) {
         self.files = files
@@ -79,7 +80,9 @@ final class TerritoryService: SignalledNode, DocumentService {
         self.node = node
         drafters = parts.drafters
         indexing = parts.indexing
-        forms = UnsentFormRows(files, logger)
+        let forms = UnsentFormRows(files, logger)
+        self.forms = forms
+        scan = PageScan(files, store: parts.store.pages, index: parts.index.pages, forms: forms, logger: logger)
         backups = Backups(files, of: node, logger: logger)
         signIns = try SignIns(territory: node, drafters: drafters, logger)
         partnerLink = partner.map { _ in
@@ -92,7 +95,7 @@ final class TerritoryService: SignalledNode, DocumentService {
                 in: files.directory, logger: logger),
             faults: LinkFaults(logger: logger),
             reporting: NodeReporting(
-                files: files, certificate: own, backups: backups, refused: refusedCards, node: node),
+                files: files, certificate: own, backups: backups, refused: refusedCards, node: node, scan: scan),
             reseating: reseating,
             logger: logger)
     }
@@ -100,6 +103,15 @@ final class TerritoryService: SignalledNode, DocumentService {
     // MARK: Running
 
     func run() async throws {
+        do {
+            try await serve()
+        } catch let failure as StopSignal.Fatal {
+            let remedy = DamageRemedy(files.directory, files.configuration).text(after: failure.description)
+            throw StopSignal.Fatal(description: failure.description + (remedy.map { " " + $0 } ?? ""))
+        }
+    }
+
+    private func serve() async throws {
         node.give(.started(nonceSalt: salt, software: Release.software))
         try await withGracefulShutdownHandler {
             try await withThrowingTaskGroup(of: Void.self) { group in
@@ -118,6 +130,7 @@ final class TerritoryService: SignalledNode, DocumentService {
                 group.addTask(executorPreference: BlockingThread.erasures) { await self.tendForms() }
                 group.addTask { await self.witness.run() }
                 group.addTask { await self.keepIndex() }
+                group.addTask { await self.scan.run() }
                 group.addTask { await self.tendProceedings() }
                 group.addTask { try await self.stopping.wait() }
                 // The first task to end stops the node: the stop signal in an orderly way, any other by an error.
