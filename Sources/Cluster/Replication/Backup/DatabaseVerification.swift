@@ -37,6 +37,7 @@ package struct DatabaseVerification {
     }
 
     private func advice(for path: String) -> String {
+        if path != directory.index, let remedy = DamageRemedy(ofTerritory: directory) { return remedy.text(for: path) }
         let command = "`esep node verify --repair --data \(directory.root.path.shellWord)`"
         switch path {
         case directory.index: return "\(command) deletes this file, and the next start makes it again"
@@ -81,10 +82,13 @@ package struct DatabaseVerification {
             }
             try DatabaseRebuild.run(path)
         } catch .damaged(_, let what) {
+            let atCentre: Sentence = """
+                Restore the only node of a centre from a backup: `esep backup restore`. A member of a larger centre \
+                fetches a sound store when it starts.
+                """
             throw NodeError(
                 .damaged, "A table of store.sqlite is damaged, not only its indexes: \(what). Nothing was changed.",
-                remedy: "Restore the node from a backup: `esep backup restore`. A node of a larger centre is replaced: "
-                    + "`esep centre member replace`.")
+                remedy: DamageRemedy(ofTerritory: directory)?.replacement ?? atCentre)
         } catch {
             throw NodeError(error)
         }

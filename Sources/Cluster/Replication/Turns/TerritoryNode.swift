@@ -73,6 +73,9 @@ package actor TerritoryNode: EventLoopActor {
     private var role: Territory
     private var deferred: [TerritoryInput] = []
     private var isHalted = false
+    /// True once a damaged page has prevented storing what the centre sent. The node then ignores the downlink, as if
+    /// it were lost on the line, and continues to register and to send.
+    private var ignoresDownlink = false
     /// True if the last call of `takeTurn` ran a turn. Inputs that wait now came during it.
     private var isBusy = false
     private var idleness = Idleness()
@@ -190,7 +193,7 @@ package actor TerritoryNode: EventLoopActor {
             return false
         }
         deferred = []
-        turn(inputs)
+        turn(ignoresDownlink ? withoutDownlink(inputs) : inputs)
         registrationStop.withLock { $0 = role.registrationStop }
         return true
     }
@@ -200,11 +203,15 @@ package actor TerritoryNode: EventLoopActor {
         let before = role
         let begun = ContinuousClock.now
         var committed = Duration.zero
+        var isStored = false
         do {
             var turn = role.step(inputs, rows: try storing.rows(for: inputs, role), at: clock.moment)
             // The partner stores the entries while this node indexes them.
             let batch = turn.appended.isEmpty ? nil : turn.takeBatchForPartner()
-            let commit = try storing.commit(turn, downlink: role.state.downlink) { if let batch { release(batch) } }
+            let commit = try storing.commit(turn, downlink: role.state.downlink) {
+                isStored = true
+                if let batch { release(batch) }
+            }
             if let commit {
                 (idleness, committed) = (Idleness(), commit.duration)
                 onCommit(commit.logs, role.state)
@@ -219,9 +226,22 @@ package actor TerritoryNode: EventLoopActor {
             for effect in turn.effectsAfterCommit { carryOut { () throws(StorageError) in try release(effect) } }
             if !turn.storesNothing { Instruments.note(turn: .now - begun, commit: committed) }
         } catch {
-            return fail(error, inputs: inputs, before: before)
+            guard !isStored, (error as? StorageError)?.isPageDamage == true, inputs.contains(where: \.isDownlink) else {
+                return fail(error, inputs: inputs, before: before)
+            }
+            logger.error("the node stores nothing more from the centre until it is repaired: \(error)")
+            (role, deferred, ignoresDownlink) = (before, inputs, true)
+            return
         }
         if store.needsCheckpoint { runCheckpoint { () throws(StorageError) in try store.startCheckpoint() } }
+    }
+
+    /// Removes the downlink from the inputs, and refuses the receipts among them.
+    private func withoutDownlink(_ inputs: [TerritoryInput]) -> [TerritoryInput] {
+        for case .carried(let ticket, _, _) in inputs {
+            receipts.give(ticket.number, .refused("a file of this node is damaged, see `esep node status`"))
+        }
+        return inputs.filter { !$0.isDownlink }
     }
 
     /// Runs a checkpoint of the write-ahead log. A failure undoes no turn. On a full disk the write-ahead log keeps its
@@ -362,7 +382,8 @@ package actor TerritoryNode: EventLoopActor {
             do throws(StorageError) {
                 if let input = try read(store) { give(input) }
             } catch {
-                failOutsideTurn(error)
+                // The role keeps waiting for this read, and registers meanwhile. `PageScan` reports the damage.
+                if !error.isPageDamage { failOutsideTurn(error) }
             }
         }
     }
@@ -386,6 +407,13 @@ extension TerritoryTurn {
 }
 
 extension TerritoryInput {
+    fileprivate var isDownlink: Bool {
+        switch self {
+        case .received(_, .downlink), .carried: true
+        default: false
+        }
+    }
+
     /// True if the input belongs to a session and has no use after the session is closed.
     fileprivate var belongsToSession: Bool {
         switch self {

@@ -69,6 +69,16 @@ package struct LocalNodeFactory: Sendable {
 
     /// Opens and locks a directory. The node serves once a service group runs it.
     package func open(_ options: OpenOptions) async throws(NodeError) -> any RunningNode {
+        do throws(NodeError) {
+            return try await openNode(options)
+        } catch {
+            let remedy = DamageRemedy(ofTerritory: NodeDirectory(options.directory))?.text(after: error.sentence.text)
+            guard error.code == .damaged, let remedy else { throw error }
+            throw NodeError(.damaged, error.sentence, remedy: Sentence(remedy))
+        }
+    }
+
+    private func openNode(_ options: OpenOptions) async throws(NodeError) -> any RunningNode {
         for (folder, isClosed) in NodeDirectory(options.directory).closeToOthers() {
             if isClosed {
                 logger.warning("\(folder) was open to other users of this machine. Its mode is now 700")
