@@ -57,7 +57,7 @@ enum Printed {
         case .proposal(let bytes):
             bytes.count <= 12
                 ? "\(entry.mark) \(String(decoding: bytes, as: UTF8.self))" : "\(entry.mark) (\(bytes.count) bytes)"
-        case .membership(let membership): "\(entry.mark) {\(self.membership(membership))}"
+        case .membership(let membership, _): "\(entry.mark) {\(self.membership(membership))}"
         }
     }
 

@@ -107,7 +107,7 @@ struct CentreBench {
     }
 
     private mutating func apply(_ entry: RaftEntry) -> CentreApplied.Result {
-        guard case .proposal(let bytes) = entry.payload, let proposal = try? Proposal(decoding: bytes) else {
+        guard let bytes = entry.payload.proposedBytes, let proposal = try? Proposal(decoding: bytes) else {
             return .nothing
         }
         switch proposal.payload {

@@ -48,7 +48,7 @@ package struct MemberChangeRequest: PlainRequest, DescribedValue {
         case promote
         /// Voters become learners.
         case demote
-        /// Members leave the group. Their numbers are never used again.
+        /// Members and joined nodes leave the group. Their numbers are never used again.
         case remove
         /// The first node leaves and the second becomes a voter, in one joint change.
         case replace
@@ -149,6 +149,8 @@ package struct TransferAnswer: PlainAnswer, DescribedValue {
     package var isDone: Bool
     /// Duration of the transfer, measured at the old leader; 0 for a dry run.
     package var milliseconds: UInt64
+    /// False after a dry run, and if the node was the leader already.
+    @DefaultedMember package var isChanged: Bool
 
     package init(
         leader: String, before: String, quorum: UInt64, tolerated: UInt64, isDone: Bool = false,
@@ -160,6 +162,7 @@ package struct TransferAnswer: PlainAnswer, DescribedValue {
         self.quorum = quorum
         self.tolerated = tolerated
         self.isDone = isDone
+        isChanged = isDone
     }
 }
 

@@ -8,6 +8,8 @@ package enum MembershipStep: Hashable, Sendable {
     case demote(ReplicaID)
     /// Removes a member permanently.
     case remove(ReplicaID)
+    /// Ensures that a number that was never added cannot become a member.
+    case retire(ReplicaID)
 }
 
 /// Reason why a change is refused.
@@ -45,6 +47,7 @@ extension Membership {
         var learners = self.learners
         var demoted: [ReplicaID] = []
         var highest = self.highest
+        var retired = self.retired
         var named: [ReplicaID] = []
         for step in steps {
             let id = step.id
@@ -53,7 +56,7 @@ extension Membership {
             switch step {
             case .addLearner:
                 guard !isMember(id) else { throw .alreadySeated(id) }
-                guard id > self.highest else { throw .retired(id) }
+                guard id > self.highest, !retired.contains(id) else { throw .retired(id) }
                 learners.append(id)
                 highest = max(highest, id)
             case .promote:
@@ -68,28 +71,34 @@ extension Membership {
                 guard isMember(id) else { throw .notMember(id) }
                 voters.removeAll { $0 == id }
                 learners.removeAll { $0 == id }
+            case .retire:
+                guard !isMember(id) else { throw .alreadySeated(id) }
+                retired.append(id)
             }
         }
         guard !voters.isEmpty else { throw .noVoterLeft }
         let outgoing = Membership.sorted(voters) == self.voters ? [] : self.voters
         let result = Membership(
-            voters: voters, outgoing: outgoing, learners: learners, demoted: demoted, highest: highest)
+            voters: voters, outgoing: outgoing, learners: learners, demoted: demoted, highest: highest, retired: retired
+        )
         guard result != self else { throw .nothingToDo }
-        guard result.members.count <= Membership.membersMax else { throw .tooManyMembers }
+        guard result.members.count <= Membership.membersMax, result.retired.count <= UInt8.max else {
+            throw .tooManyMembers
+        }
         return result
     }
 
     /// Membership after the joint phase: the old voters no longer count, and those in `demoted` are learners.
     package var left: Membership {
         precondition(isJoint, "only a joint phase can end")
-        return Membership(voters: voters, learners: learners + demoted, highest: highest)
+        return Membership(voters: voters, learners: learners + demoted, highest: highest, retired: retired)
     }
 }
 
 extension MembershipStep {
     package var id: ReplicaID {
         switch self {
-        case .addLearner(let id), .promote(let id), .demote(let id), .remove(let id): id
+        case .addLearner(let id), .promote(let id), .demote(let id), .remove(let id), .retire(let id): id
         }
     }
 }

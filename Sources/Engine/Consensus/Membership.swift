@@ -14,18 +14,23 @@ package struct Membership: Hashable, Sendable {
     package private(set) var demoted: [ReplicaID]
     /// Highest member number ever assigned. A number up to it without a member was removed, and never returns.
     package private(set) var highest: ReplicaID
+    /// Numbers above `highest` that were removed before they became members. Raising `highest` instead would also
+    /// retire the lower numbers that still wait to be added.
+    package private(set) var retired: [ReplicaID] = []
 
     /// Sorts the lists and removes duplicates. Raises `highest` to the highest member.
     package init(
         voters: [ReplicaID], outgoing: [ReplicaID] = [], learners: [ReplicaID] = [], demoted: [ReplicaID] = [],
-        highest: ReplicaID = 0
+        highest: ReplicaID = 0, retired: [ReplicaID] = []
     ) {
         self.voters = Membership.sorted(voters)
         self.outgoing = Membership.sorted(outgoing)
         self.learners = Membership.sorted(learners)
         self.demoted = Membership.sorted(demoted)
         self.highest = highest
-        self.highest = max(highest, members.last ?? 0)
+        let limit = max(highest, members.last ?? 0)
+        self.highest = limit
+        self.retired = Membership.sorted(retired.filter { $0 > limit })
     }
 
     /// Membership of a replica before its first entry or snapshot. Such a replica neither votes nor becomes a
@@ -46,8 +51,10 @@ package struct Membership: Hashable, Sendable {
         isVoter(id) || learners.contains(id) || demoted.contains(id)
     }
 
-    /// True if `id` was a member and has been removed.
-    package func isRetired(_ id: ReplicaID) -> Bool { !isEmpty && id <= highest && !isMember(id) }
+    /// True if `id` is no member and can never become one.
+    package func isRetired(_ id: ReplicaID) -> Bool {
+        !isEmpty && id <= highest && !isMember(id) || retired.contains(id)
+    }
 
     /// True if `id` is the only voter.
     package func isSoleVoter(_ id: ReplicaID) -> Bool { voters == [id] && outgoing.isEmpty }
@@ -65,9 +72,9 @@ package struct Membership: Hashable, Sendable {
 
 extension Membership {
     package var bytes: [UInt8] {
-        var result: [UInt8] = [0]
+        var result: [UInt8] = [retired.isEmpty ? 0 : 1]
         Membership.put(highest.number, into: &result)
-        for list in [voters, outgoing, learners, demoted] {
+        for list in [voters, outgoing, learners, demoted] + (retired.isEmpty ? [] : [retired]) {
             result.append(UInt8(list.count))
             for id in list {
                 Membership.put(id.number, into: &result)
@@ -78,9 +85,16 @@ extension Membership {
 
     package init?(bytes: [UInt8]) {
         var rest = bytes[...]
-        guard rest.popFirst() == 0, let highest = Membership.take(&rest) else { return nil }
+        self.init(reading: &rest)
+        guard rest.isEmpty else { return nil }
+    }
+
+    /// Reads a membership from the start of `rest`, and removes its bytes.
+    init?(reading rest: inout ArraySlice<UInt8>) {
+        let start = rest
+        guard let form = rest.popFirst(), form <= 1, let highest = Membership.take(&rest) else { return nil }
         var lists: [[ReplicaID]] = []
-        for _ in 0..<4 {
+        for _ in 0..<4 + Int(form) {
             guard let count = rest.popFirst() else { return nil }
             var list: [ReplicaID] = []
             for _ in 0..<count {
@@ -89,10 +103,10 @@ extension Membership {
             }
             lists.append(list)
         }
-        guard rest.isEmpty else { return nil }
         self.init(
-            voters: lists[0], outgoing: lists[1], learners: lists[2], demoted: lists[3], highest: ReplicaID(highest))
-        guard self.bytes == bytes else { return nil }
+            voters: lists[0], outgoing: lists[1], learners: lists[2], demoted: lists[3], highest: ReplicaID(highest),
+            retired: form == 0 ? [] : lists[4])
+        guard bytes.elementsEqual(start.dropLast(rest.count)) else { return nil }
     }
 
     private static func put(_ number: UInt64, into bytes: inout [UInt8]) {

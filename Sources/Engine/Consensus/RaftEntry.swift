@@ -5,7 +5,17 @@ package struct RaftEntry: Hashable, Sendable {
         /// §3.6.2).
         case nothing
         case proposal([UInt8])
-        case membership(Membership)
+        /// `proposal` is committed and applied if, and only if, the membership is. It is empty if there is none.
+        case membership(Membership, proposal: [UInt8] = [])
+
+        /// Bytes for the state machine; nil if the entry has none.
+        package var proposedBytes: [UInt8]? {
+            switch self {
+            case .nothing: nil
+            case .proposal(let bytes): bytes
+            case .membership(_, let proposal): proposal.isEmpty ? nil : proposal
+            }
+        }
     }
 
     package var index: LogIndex
@@ -25,7 +35,8 @@ package struct RaftEntry: Hashable, Sendable {
         switch payload {
         case .nothing: 0
         case .proposal(let bytes): bytes.count + RaftEntry.overhead
-        case .membership(let membership): membership.members.count * 9 + RaftEntry.overhead
+        case .membership(let membership, let proposal):
+            membership.members.count * 9 + proposal.count + RaftEntry.overhead
         }
     }
 
@@ -39,8 +50,9 @@ package struct RaftEntry: Hashable, Sendable {
 ///
 ///     kind 0  nothing      bytes empty
 ///     kind 1  proposal     bytes as proposed
-///     kind 2  membership   u8 zero (form of the lists), u64 highest number ever seated,
-///                          then four lists (voters, outgoing, learners, demoted): u8 count, count × u64
+///     kind 2  membership   u8 form of the lists, u64 highest number ever seated,
+///                          then four lists (voters, outgoing, learners, demoted): u8 count, count × u64,
+///                          in form 1 a fifth list (retired), then the bytes of the proposal
 ///
 /// Integers are big-endian. Lists are sorted and have no duplicates; other bytes are refused.
 extension RaftEntry.Payload {
@@ -56,7 +68,7 @@ extension RaftEntry.Payload {
         switch self {
         case .nothing: []
         case .proposal(let bytes): bytes
-        case .membership(let membership): membership.bytes
+        case .membership(let membership, let proposal): membership.bytes + proposal
         }
     }
 
@@ -66,8 +78,9 @@ extension RaftEntry.Payload {
         case 0 where bytes.isEmpty: self = .nothing
         case 1: self = .proposal(bytes)
         case 2:
-            guard let membership = Membership(bytes: bytes) else { return nil }
-            self = .membership(membership)
+            var rest = bytes[...]
+            guard let membership = Membership(reading: &rest) else { return nil }
+            self = .membership(membership, proposal: Array(rest))
         default: return nil
         }
     }

@@ -10,11 +10,12 @@ extension Replica {
         case stored(WriteToken)
         /// Append these payloads, in this order. `proposed` or `refused` answers.
         case propose(context: UInt64, payloads: [[UInt8]])
-        /// Change the members of the group, all steps as one change. `proposed` or `refused` answers.
-        case change(context: UInt64, steps: [MembershipStep])
+        /// Change the members of the group, all steps as one change. `proposed` or `refused` answers. The change
+        /// is refused unless the membership `plannedOn` is still in force. `proposal` shares the change's entry.
+        case change(context: UInt64, steps: [MembershipStep], plannedOn: Membership? = nil, proposal: [UInt8] = [])
         /// Transfer leadership, by default to the voter with the longest log. `refused` answers a refusal; `became`
-        /// shows a success.
-        case transfer(context: UInt64, to: ReplicaID?)
+        /// shows a success. `plannedOn` is checked as for a change.
+        case transfer(context: UInt64, to: ReplicaID?, plannedOn: Membership? = nil)
         /// A linearizable read (§6.4). `readReady` or `refused` answers.
         case read(context: UInt64)
         /// Consecutive entries from the requested index on. There is at least one, unless the log no longer has them.
@@ -109,6 +110,8 @@ extension Replica {
         case notEstablished
         /// Another change of membership is in progress.
         case changeInFlight
+        /// The membership on which the request was planned is no longer in force.
+        case outdatedPlan
         case badChange(MembershipFault)
         /// The target of a transfer is not a voter, or is this leader.
         case badTarget

@@ -9,12 +9,17 @@
 /// 4. When the joint entry is committed, the present leader appends the entry that ends the phase.
 /// 5. A leader that is no longer a voter leads until that entry is committed, and counts in no quorum. Then it asks the
 ///    voter with the longest log to become a candidate at once, and steps down (§4.2.2).
+/// 6. Steps that are safe for one membership can cost another its quorum, so a request names the membership that it was
+///    planned on. An equal membership is enough, whatever happened in between: the steps have the same result.
 extension Replica {
-    mutating func change(context: UInt64, steps: [MembershipStep]) {
+    /// Applies rule 6. A follower refuses the request anyway, and names the leader.
+    func isOutdated(_ planned: Membership) -> Bool { leading != nil && planned != membership }
+
+    mutating func change(context: UInt64, steps: [MembershipStep], proposal: [UInt8]) {
         do throws(Refused) {
             let changed = try changed(by: steps)
             effects.append(.proposed(context: context, first: LogPosition(index: log.last.next, term: term), count: 1))
-            appendOwn(.membership(changed))
+            appendOwn(.membership(changed, proposal: proposal))
         } catch {
             effects.append(.refused(context: context, error.refusal))
         }

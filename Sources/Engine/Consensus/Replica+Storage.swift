@@ -124,7 +124,7 @@ extension Replica {
     mutating func append(_ entry: RaftEntry) {
         log.append(entry)
         unwritten.appendFrom = min(unwritten.appendFrom ?? entry.index, entry.index)
-        if case .membership(let membership) = entry.payload {
+        if case .membership(let membership, _) = entry.payload {
             memberships.append(membership, at: entry.index)
             membershipChanged()
         }

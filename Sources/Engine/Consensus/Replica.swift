@@ -115,8 +115,12 @@ package struct Replica: Sendable {
         case .received(let message): receive(message)
         case .stored(let token): stored(token)
         case .propose(let context, let payloads): propose(context: context, payloads: payloads)
-        case .change(let context, let steps): change(context: context, steps: steps)
-        case .transfer(let context, let target): transfer(context: context, to: target)
+        case .change(let context, _, let planned?, _) where isOutdated(planned),
+            .transfer(let context, _, let planned?) where isOutdated(planned):
+            effects.append(.refused(context: context, .outdatedPlan))
+        case .change(let context, let steps, _, let proposal):
+            change(context: context, steps: steps, proposal: proposal)
+        case .transfer(let context, let target, _): transfer(context: context, to: target)
         case .read(let context): read(context: context)
         case .loaded(let to, let entries): loaded(to: to, entries: entries)
         case .snapshotReady(let to, let head): snapshotReady(to: to, head: head)

@@ -85,7 +85,7 @@ extension ConsensusWorld {
         for input in inputs {
             switch input {
             case .received, .tick, .unreachable, .transfer: continue
-            case .propose(let context, _), .change(let context, _), .read(let context):
+            case .propose(let context, _), .change(let context, _, _, _), .read(let context):
                 callers.isAnswered(context)
                 try oracle.isRefused(context)
             default: node.inbox.append(input)

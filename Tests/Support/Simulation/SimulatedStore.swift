@@ -48,7 +48,7 @@ package struct SimulatedStore: Sendable {
                     terms.append(entry.mark)
                     term = entry.term
                 }
-                if case .membership(let membership) = entry.payload {
+                if case .membership(let membership, _) = entry.payload {
                     memberships.append(StoredState.MembershipAt(index: entry.index, membership: membership))
                 }
             }
@@ -231,7 +231,7 @@ extension RaftEntry.Payload {
         case .nothing: return 1
         case .proposal(let bytes):
             return bytes.withUnsafeBytes { $0.count == 8 ? $0.loadUnaligned(as: UInt64.self) : 2 }
-        case .membership(let membership):
+        case .membership(let membership, _):
             var mixed: UInt64 = 0xcbf2_9ce4_8422_2325
             for byte in membership.bytes { mixed = (mixed ^ UInt64(byte)) &* 0x0000_0100_0000_01b3 }
             return mixed

@@ -304,7 +304,7 @@ final class CentreHost {
             let verdict = verdict(on: entry.index)
             if verdict == .wait { break }
             bytes += entry.cost
-            guard case .proposal(let payload) = entry.payload else {
+            guard let payload = entry.payload.proposedBytes else {
                 slice.append(.nothing(entry.mark))
                 continue
             }

@@ -13,7 +13,7 @@ extension SystemWorld {
 
     func note(_ input: CentreInput, at host: CentreHost) {
         switch input {
-        case .submit(let ticket, _), .read(let ticket, _), .change(let ticket, _), .transfer(let ticket, _),
+        case .submit(let ticket, _), .read(let ticket, _), .change(let ticket, _, _, _), .transfer(let ticket, _, _),
             .carried(let ticket, _, _, _):
             callers.asks(ticket.number, at: .centre(host.id, run: host.run), now: agenda.now)
         default: break

@@ -112,7 +112,8 @@ extension SystemWorld {
                 try release(.answer(ticket, given.map { _ in refusal }), host)
             case .linkUp(let session, _, _): close(session)
             case .read(let ticket, _): try release(.readable(ticket, nil), host)
-            case .change(let ticket, _), .transfer(let ticket, _): try release(.changed(ticket, .refused(.busy)), host)
+            case .change(let ticket, _, _, _), .transfer(let ticket, _, _):
+                try release(.changed(ticket, .refused(.busy)), host)
             case .carried(let ticket, _, _, _): try release(.carried(ticket, .notNow), host)
             default: break
             }

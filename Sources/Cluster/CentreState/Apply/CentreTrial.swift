@@ -59,7 +59,7 @@ extension CentreStore {
             guard let last = entries.last else { return }
             for entry in entries {
                 bytes += entry.cost
-                guard case .proposal(let payload) = entry.payload else { continue }
+                guard let payload = entry.payload.proposedBytes else { continue }
                 let batch = preparer.prepare(payload: payload)
                 _ = try apply([Application.proposal(entry.mark, batch).following(rejections.verdict(on: entry.index))])
                 // A transaction ends here, because later entries need the keys of the new seat.

@@ -49,10 +49,14 @@ extension StoppedCentreFiles {
         leavingOut left: SkippedRaftEntry, officer: String, stamp: Stamp, term: Term
     ) throws(StorageError) -> [RaftEntry] {
         var entries = try log.entries(from: LogIndex(left.index), through: try stored().last)
-        guard let first = entries.first, first.index.number == left.index, case .proposal(let payload) = first.payload,
+        guard let first = entries.first, first.index.number == left.index, let payload = first.payload.proposedBytes,
             let replacement = try? left.replacing(payload, officer: officer, stamp: stamp)
         else { throw .failed(file: file.path, code: 0, message: "entry \(left.index) is no proposal in the Raft log") }
-        entries[0] = RaftEntry(index: first.index, term: term, payload: .proposal(replacement))
+        if case .membership(let membership, _) = first.payload {
+            entries[0].payload = .membership(membership, proposal: replacement)
+        } else {
+            entries[0].payload = .proposal(replacement)
+        }
         return entries.map { RaftEntry(index: $0.index, term: term, payload: $0.payload) }
     }
 }

@@ -25,7 +25,8 @@ package struct StoppedCentreFiles {
     package struct Line: Hashable, Sendable {
         package enum Content: Hashable, Sendable {
             case nothing
-            case membership(Membership)
+            /// `audit` describes the audit log entries of the change.
+            case membership(Membership, audit: [String] = [])
             case batch(author: AuthorNumber, first: EntryIndex, last: EntryIndex)
             /// Entries of the centre itself, each described in a few words.
             case own([String])
@@ -115,11 +116,11 @@ package struct StoppedCentreFiles {
                     authors[place].logged + 1 == first
                 else { continue }
                 authors[place].logged = last
-            case .own(let words):
+            case .own(let words), .membership(_, let words):
                 if let place = authors.firstIndex(where: { $0.number == .centre }) {
                     authors[place].logged += EntryIndex(words.count)
                 }
-            case .nothing, .membership, .unreadable: continue
+            case .nothing, .unreadable: continue
             }
         }
         return authors
@@ -190,7 +191,7 @@ extension RaftStore {
         while next <= stored.last {
             let entries = try entries(from: next, through: stored.last, costLimit: 4 << 20)
             guard let last = entries.last else { break }
-            for case .proposal(let payload) in entries.map(\.payload) {
+            for payload in entries.compactMap(\.payload.proposedBytes) {
                 own += (Proposal.ownEntries(in: payload) ?? []).compactMap { try? EntryCodec.decode($0) }
             }
             next = last.index.next
@@ -204,7 +205,9 @@ extension StoppedCentreFiles.Line.Content {
         switch entry?.payload {
         case nil: self = .unreadable
         case .nothing: self = .nothing
-        case .membership(let membership): self = .membership(membership)
+        case .membership(let membership, let proposal):
+            let audit = proposal.isEmpty ? nil : Proposal.ownEntries(in: proposal)
+            self = .membership(membership, audit: (audit ?? []).map(Self.words))
         case .proposal(let bytes):
             switch (try? Proposal(decoding: bytes))?.payload {
             case nil: self = .unreadable

@@ -212,6 +212,10 @@ extension NodeError {
         case .notEstablished: self.init(.busy, "The leader has only just been elected.", remedy: "Try again.")
         case .changeInFlight:
             self.init(.busy, "Another change of the group is in progress.", remedy: "Try again when it has ended.")
+        case .outdatedPlan:
+            self.init(
+                .conflict, "The centre's members have changed since this change was planned. It was not made.",
+                remedy: "Look at the present state, then repeat the command if it is still needed.")
         case .badChange(let fault):
             self.init(
                 fault: fault,

@@ -190,7 +190,7 @@ extension StoppedNodeSummary.Line {
         self.init(index: line.index.number, term: line.term.number, what: "")
         switch line.content {
         case .nothing: what = "the beginning of a term"
-        case .membership(let membership):
+        case .membership(let membership, _):
             what = "the group: voters \(membership.voters), learners \(membership.learners)"
         case .batch(let author, let first, let last):
             what = "entries \(first) to \(last) of author \(author.number)"

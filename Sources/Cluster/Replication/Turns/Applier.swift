@@ -215,7 +215,7 @@ final class Applier: Sendable {
         let verdict = state.withLock { $0.verdict(on: entry.index) }
         guard verdict != .wait else { return nil }
         var application = CentreStore.Application.nothing(entry.mark)
-        if case .proposal(let payload) = entry.payload {
+        if let payload = entry.payload.proposedBytes {
             if open.span.isAwaited, !lane.isReady(entry.mark) { return nil }
             store.applying.begin(entry.mark)
             application = .proposal(entry.mark, lane.batch(entry.mark, payload))

@@ -346,7 +346,7 @@ package actor CentreNode: EventLoopActor {
             // applied yet. Any other node would need a turn to ask the others.
             let isAlone = role.isLeader && role.replica.followers.isEmpty
             reads.give(ticket.number, isAlone ? role.applied : nil)
-        case .change(let ticket, _), .transfer(let ticket, _): changes.give(ticket.number, .refused(.busy))
+        case .change(let ticket, _, _, _), .transfer(let ticket, _, _): changes.give(ticket.number, .refused(.busy))
         case .carried(let ticket, _, _, _), .carriedReport(let ticket, _): carried.give(ticket.number, .notNow)
         default: break
         }

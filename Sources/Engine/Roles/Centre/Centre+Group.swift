@@ -1,4 +1,5 @@
 package import Consensus
+import Records
 import Uplink
 import Wire
 
@@ -32,7 +33,9 @@ extension Centre {
         return standing.leader != peer
     }
 
-    mutating func takeGroup(_ input: CentreInput, _ events: inout [Replica.Event], _ turn: inout CentreTurn) {
+    mutating func takeGroup(
+        _ input: CentreInput, _ events: inout [Replica.Event], _ turn: inout CentreTurn, _ moment: Moment
+    ) {
         switch input {
         case .unreachable(let peer):
             upgrades.peers[peer] = nil
@@ -51,13 +54,15 @@ extension Centre {
             candidacy.drawnTicks = ticks
             events.append(.electionTicks(ticks + candidacy.extraTicks))
         case .strays(let members): handover.strays = members
-        case .change(let ticket, let steps):
-            if isLeader, isDraining || upgrade != .current {
+        case .change(let ticket, let steps, let planned, let audit):
+            guard !isLeader || !isDraining && upgrade == .current, let proposal = proposal(of: audit, moment) else {
                 return turn.effectsAfterCommit.append(.changed(ticket, .refused(.busy)))
             }
-            events.append(.change(context: group.ask(ticket, &nextContext), steps: steps))
-        case .transfer(let ticket, let target):
-            events.append(.transfer(context: group.ask(ticket, &nextContext, isTransfer: true), to: target))
+            let context = group.ask(ticket, &nextContext)
+            events.append(.change(context: context, steps: steps, plannedOn: planned, proposal: proposal))
+        case .transfer(let ticket, let target, let planned):
+            let context = group.ask(ticket, &nextContext, isTransfer: true)
+            events.append(.transfer(context: context, to: target, plannedOn: planned))
         case .snapshotReady(let peer, let head): events.append(.snapshotReady(to: peer, head))
         case .snapshotFailed(let peer): events.append(.snapshotFailed(to: peer))
         case .holdLog(true, let first): if isLeader { cutting.held.insert(min(applied, first ?? applied)) }
@@ -66,6 +71,16 @@ extension Centre {
         case .cutLog(let index): events.append(.compact(through: index))
         default: return
         }
+    }
+
+    /// Encodes the audit log entries of a membership change. Returns nil if the log must not receive them now.
+    private mutating func proposal(of audit: [ControlEntry], _ moment: Moment) -> [UInt8]? {
+        guard !audit.isEmpty else { return [] }
+        // Until its start entry, a leader does not know the last timestamp.
+        guard lead.isReady else { return nil }
+        let (entries, refusal) = ownActs.encode(audit.map(OwnAct.control), by: clock, moment)
+        guard refusal == nil else { return nil }
+        return Proposal(leaderMilliseconds: moment.wallMilliseconds, payload: .own(entries)).encoded()
     }
 
     /// True if a member lacks at most the entries of one election timeout.

@@ -177,7 +177,7 @@ package struct Centre: Sendable {
             takePeer(message, &events, &turn)
         case .unreachable, .reachable, .greeted, .change, .transfer, .snapshotReady, .snapshotFailed, .holdLog,
             .awaitsCopy, .cutLog, .reported, .strays, .electionTicks, .applierReported, .applyFailed:
-            takeGroup(input, &events, &turn)
+            takeGroup(input, &events, &turn, moment)
         case .stored(let token):
             events.append(.stored(token))
         case .progress(let progress): take(progress)

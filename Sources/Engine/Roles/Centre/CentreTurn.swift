@@ -110,10 +110,11 @@ package enum CentreInput: Sendable {
     /// A node of the centre has connected, or the state of its store has changed.
     case greeted(ReplicaID, UpgradeState)
     /// Request to change the group's members, all steps as one change. `EffectAfterCommit.changed` answers it.
-    case change(Ticket, [MembershipStep])
+    /// The entries of `audit` share the Raft entry of the change, so the audit log has them exactly if it is made.
+    case change(Ticket, [MembershipStep], plannedOn: Membership? = nil, audit: [ControlEntry] = [])
     /// Request to transfer leadership, by default to the follower with the longest log. `EffectAfterCommit.changed`
     /// answers it.
-    case transfer(Ticket, to: ReplicaID?)
+    case transfer(Ticket, to: ReplicaID?, plannedOn: Membership? = nil)
     /// The follower has a complete, verified snapshot at this head.
     case snapshotReady(to: ReplicaID, SnapshotHead)
     case snapshotFailed(to: ReplicaID)

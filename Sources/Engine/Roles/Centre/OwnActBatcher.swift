@@ -120,7 +120,7 @@ struct OwnActBatcher: Sendable {
     }
 
     /// Encodes the operations of one caller. An entry that the voters cannot decode must not enter the log.
-    private mutating func encode(
+    mutating func encode(
         _ acts: [OwnAct], by clock: ClockWatch, _ moment: Moment
     ) -> (entries: [[UInt8]], refusal: OwnOutcome?) {
         var entries: [[UInt8]] = []

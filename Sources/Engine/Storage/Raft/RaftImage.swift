@@ -52,7 +52,7 @@ struct RaftImage: Sendable {
         for record in records {
             switch record {
             case .entry(let entry):
-                if case .membership(let membership) = entry.payload {
+                if case .membership(let membership, _) = entry.payload {
                     log.append(entry.mark, membership: membership)
                 } else {
                     log.append(entry.mark)

@@ -41,7 +41,7 @@ extension Replica.Event {
     /// Number of the request for which a caller waits; nil if no caller waits.
     var caller: UInt64? {
         switch self {
-        case .propose(let context, _), .change(let context, _), .read(let context): context
+        case .propose(let context, _), .change(let context, _, _, _), .read(let context): context
         default: nil
         }
     }
