@@ -154,10 +154,12 @@ package final class PageScan: Sendable {
 
 extension NodeStatusAnswer {
     /// Adds the last complete pass, and a warning for each damaged file.
-    package mutating func add(_ scan: PageScan) {
+    package func adding(_ scan: PageScan) -> NodeStatusAnswer {
         let findings = scan.findings
-        pageScan = scan.lastPass
-        damage = findings.first ?? damage
-        warnings = findings.map(scan.warning) + warnings
+        var status = self
+        status.pageScan = scan.lastPass
+        status.damage = findings.first ?? damage
+        status.warnings = findings.map { scan.warning(about: $0) } + warnings
+        return status
     }
 }

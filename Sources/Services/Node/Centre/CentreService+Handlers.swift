@@ -213,9 +213,13 @@ extension CentreService {
     var condition: NodeCondition { status.condition }
     var expiryWarnings: [ExpiryWarning] { expiries.warnings }
 
-    func nodeStatus() async throws(NodeError) -> NodeStatusAnswer { try await status.nodeStatus(of: identity) }
+    func nodeStatus() async throws(NodeError) -> NodeStatusAnswer {
+        try await status.nodeStatus(of: identity).adding(scan)
+    }
 
-    func quickStatus() async throws(NodeError) -> NodeStatusAnswer { try await status.quickStatus(of: identity) }
+    func quickStatus() async throws(NodeError) -> NodeStatusAnswer {
+        try await status.quickStatus(of: identity).adding(scan)
+    }
 
     func clusterStatus() async throws(NodeError) -> ClusterStatusAnswer { try members.status() }
 

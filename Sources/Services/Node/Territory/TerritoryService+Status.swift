@@ -52,7 +52,6 @@ extension TerritoryService {
             try renumberingWarnings()
         }
         status.warnings = (renumbered ?? []) + status.warnings
-        status.add(scan)
         if let reason = standing.logRefusal {
             let warning: Sentence = """
                 The centre refuses the log of this node: \(reason). Cards are still registered, but do not reach the \
@@ -71,7 +70,7 @@ extension TerritoryService {
         status.warnings += [partnerLink?.warning].compactMap(\.self)
         status.refusedMessages = partnerLink?.refusedCount ?? 0
         status.report(.worst(of: [condition.outage, standing.registrationStop?.outage]))
-        return status
+        return status.adding(scan)
     }
 
     /// Returns the entries that do not open, among those that reads have met and the last ones of the log. A wrong key
