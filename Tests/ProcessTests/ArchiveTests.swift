@@ -1,4 +1,6 @@
 import Foundation
+import NodeBase
+import Storage
 import TestSupport
 import Testing
 
@@ -139,6 +141,9 @@ extension ProcessTests {
             for seat in [centre] + territories {
                 _ = try seat.done(["node", "verify"])
                 #expect(!FileManager.default.fileExists(atPath: seat.directory + "/tls/key.pem"), "\(seat.name)")
+                for path in NodeDirectory(seat.directory).databases {
+                    #expect(try PageFormat.hasChecksums(path), "\(path)")
+                }
             }
             if cluster.hasBackups { try Self.backupsAndProofsAreGood(cluster) }
             if cluster.endsSetup { try setupEndsAndKeepsTheFigures(cluster) }

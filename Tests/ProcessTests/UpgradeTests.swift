@@ -53,6 +53,36 @@ extension ProcessTests {
             try Self.converges(voters, on: numbers)
         }
 
+        @Test func largeVotersRewriteTheirFilesInTurns() throws {
+            let voters = try StoredVoters()
+            for node in voters.nodes {
+                let store = try Connection(path: NodeDirectory(node.directory).store)
+                try store.execute("CREATE TABLE padding AS SELECT zeroblob(70 << 20) AS bytes; DROP TABLE padding")
+                try store.close()
+            }
+            let (turn, done) = ("this member's turn to rewrite", "store.sqlite has page checksums now")
+            func rewriting() -> Set<String> {
+                Set(voters.nodes.filter { $0.log.contains(turn) && !$0.log.contains(done) }.map(\.name))
+            }
+            for node in voters.nodes { try node.start() }
+            var mostAtOnce = 0
+            try untilTrue("all members report checksums", seconds: 300) {
+                // The logs are read one after the other, so only members that both readings find were away together.
+                mostAtOnce = max(mostAtOnce, rewriting().intersection(rewriting()).count)
+                let reports = try voters.nodes[0].status()["members"].list.map { $0["report"] }
+                return reports.count == 3 && reports.allSatisfy { $0.exists && $0["lacks_checksums"].flag != true }
+            }
+            #expect(mostAtOnce <= 1)
+            #expect(voters.nodes.allSatisfy { $0.log.contains(turn) })
+            #expect(voters.nodes.contains { $0.log.contains("so that this member can rewrite its files") })
+            try voters.settle()
+            let digests = try voters.digests()
+            #expect(Set(digests).count == 1, "\(digests)")
+            for path in voters.nodes.flatMap({ NodeDirectory($0.directory).databases }) {
+                #expect(try PageFormat.hasChecksums(path), "\(path)")
+            }
+        }
+
         @Test func aStoreOfALaterReleaseIsRefusedAndStaysUsable() throws {
             let cluster = try TestCluster()
             let centre = cluster.centre
@@ -82,6 +112,10 @@ extension ProcessTests {
             try territory.start()
             for node in [leader, territory] { try voters.archive.answersAreTheSame(at: node) }
             try noticeHasItsRemark(voters)
+            for member in try voters.nodes[2].status()["members"].list {
+                #expect(member["report"]["disk_free_bytes"].integer ?? 0 > 0, "\(member)")
+                #expect(member["report"]["release"].text == Release.software, "\(member)")
+            }
 
             let file = voters.archive.folder.path("more.ndjson")
             let made = try voters.archive.run(
