@@ -62,6 +62,29 @@ struct UpgradeCommandTests {
         #expect(status.json["awaited_voters"] == .texts(["centre-2"]) && status.json["draining"] == nil)
     }
 
+    @Test func theStatusShowsEachMemberAndOfflineTerritoriesFirst() throws {
+        var report = NodeReportAnswer(at: "2026-12-19T18:00:00.000Z", release: "esep 8.0.1", highestLevel: 8)
+        report.certificateEnd = "2027-06-01T00:00:00.000Z"
+        report.diskFreeBytes = 700_000_000
+        report.backup = .init(succeededAt: nil, hasFailedSince: false)
+        let territories = [("KZ-10", "connected"), ("KZ-39", "closed"), ("KZ-75", "away")].map {
+            TerritoryAnswer(territory: $0.0, node: "n", state: $0.1, frontier: 1, backlog: 0, lastContactSeconds: 1)
+        }
+        let status = CentreStatusAnswer(
+            leader: "centre-1", term: 4,
+            members: [
+                MemberAnswer(name: "centre-1", role: "voter", state: "leader", applied: 8, report: report),
+                MemberAnswer(name: "centre-2", role: "voter", state: "unreachable", applied: 0),
+            ], territories: territories, level: 8)
+        let lines = ClusterStatusCommand.text(try ClusterStatusAnswer(json: status.json)).split(separator: "\n")
+        let known = try #require(lines.last { $0.hasPrefix("centre-1") })
+        for part in ["esep 8.0.1", "2027-06-01", "never"] { #expect(known.contains(part), "\(known)") }
+        let unknown = try #require(lines.last { $0.hasPrefix("centre-2") })
+        #expect(unknown.split(separator: " ").dropFirst().joined() == "??????")
+        let order: [String] = lines.filter { $0.hasPrefix("KZ-") }.map { String($0.prefix(5)) }
+        #expect(order == ["KZ-75", "KZ-10", "KZ-39"])
+    }
+
     @Test func theMetricsShowTheStageAndTheRemainingTimeOfEachPass() {
         var node = NodeStatusAnswer(
             name: "centre-1", role: "centre", territory: nil, cluster: "", version: "", uptimeSeconds: 1,

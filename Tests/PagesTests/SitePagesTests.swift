@@ -9,7 +9,7 @@ struct SitePagesTests {
             leader: "centre-1", term: 3,
             members: [
                 MemberAnswer(name: "centre-1", role: "voter", state: "leader", applied: 12_528),
-                MemberAnswer(name: "centre-2", role: "voter", state: "follower", applied: 12_528),
+                MemberAnswer(name: "centre-2", role: "voter", state: "follower", applied: 12_528, report: member),
                 MemberAnswer(name: "centre-3", role: "voter", state: "unreachable", applied: 12_000),
             ],
             territories: [
@@ -20,6 +20,7 @@ struct SitePagesTests {
                     territory: "KZ-62", node: "kz-62-1", state: "away", frontier: 100, backlog: 1204,
                     lastContactSeconds: 3 * 86_400, report: report),
             ], level: 8))
+    private static let member = NodeReportAnswer(at: "2026-12-19T18:00:00.000Z", release: "esep 8.0.1", highestLevel: 8)
     private static var report: NodeReportAnswer {
         var report = NodeReportAnswer(at: "2026-12-19T18:00:00.000Z", release: "esep 3.9.9", highestLevel: 3)
         report.diskFreeBytes = 700_000_000
@@ -57,6 +58,7 @@ struct SitePagesTests {
         let away = try #require(html.firstRange(of: "/cluster/KZ-62")).lowerBound
         let connected = try #require(html.firstRange(of: "/cluster/KZ-39")).lowerBound
         #expect(away < connected)
+        #expect(html.contains("esep 8.0.1") && html[lost..<leader].contains(FieldWords.notKnown[language]))
     }
 
     @Test(arguments: [
