@@ -33,6 +33,18 @@ struct SnapshotOffersTests {
         #expect(sizes == [32, 64, 128, 256, 512, 1_024, 1_024, 32])
     }
 
+    @Test func aMemberWithoutAStoreGetsNoSnapshotFromBeforeItsLog() {
+        var offers = SnapshotOffers(now: now)
+        #expect(!changing(&offers) { $0.needed(by: 2, atLeast: 7) })
+        #expect(tick(&offers, after: .zero) == [.provide])
+        #expect(changing(&offers) { $0.made(copy, now: now) } == [.offer(copy, to: 2)])
+        #expect(!changing(&offers) { $0.needed(by: 2, atLeast: 7) })
+        #expect(tick(&offers, after: .seconds(1)) == [], "the transfer continues")
+        #expect(changing(&offers) { $0.needed(by: 2, atLeast: 8) })
+        #expect(tick(&offers, after: .seconds(2)) == [.provide])
+        #expect(changing(&offers) { $0.made(next, now: now) } == [.offer(next, to: 2)])
+    }
+
     @Test func oneSnapshotServesAllAndIsRemovedOnceAllHaveCaughtUp() {
         var offers = SnapshotOffers(now: now)
         offers.needed(by: 2)
