@@ -54,7 +54,7 @@ package final class StoreDamageWatch: Sendable {
         do throws(StorageError) {
             return try open()
         } catch {
-            if case .damaged(directory.store, _) = error, error.isPageDamage { note(error) }
+            if case .damaged(let file, _) = error, error.isPageDamage, file.hasSuffix("store.sqlite") { note(error) }
             throw error
         }
     }
@@ -105,8 +105,9 @@ package final class StoreDamageWatch: Sendable {
 
     /// Warning of a member that keeps its damaged store; nil for any other.
     package var warning: String? {
-        guard !state.withLock({ $0.hasCopies }), let finding else { return nil }
-        return "\(directory.store) is damaged: \(finding). Requests that need this part fail. \(Self.remedy)"
+        guard !state.withLock({ $0.hasCopies }), finding != nil else { return nil }
+        return "\(configuration.name) is the only voter, so it cannot repair its damaged store. Requests that need the "
+            + "damaged part fail. \(Self.remedy)"
     }
 
     /// Orders the repair if the store is damaged and another member can send a copy. Returns true if it is ordered.

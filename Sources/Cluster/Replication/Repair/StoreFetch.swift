@@ -1,6 +1,6 @@
 import CentreState
 import Consensus
-import Contract
+package import Contract
 package import Logging
 package import NodeBase
 import Roles
@@ -53,6 +53,13 @@ package final class StoreFetch: Sendable {
         (self.peers, self.staging) = (peers, staging)
         receiver = SnapshotReceiver(staging: staging, peers: peers, logger: logger) { stopping.fail($0) }
         keys = KeyImport(keyring: files.keyring)
+    }
+
+    package var damage: DamageAnswer? {
+        order.damage.map {
+            DamageAnswer(
+                foundAt: Moments.text(milliseconds: $0.foundSeconds * 1_000), file: "store.sqlite", finding: $0.finding)
+        }
     }
 
     /// Describes the damage, the state of the repair, and the next steps if it cannot succeed.

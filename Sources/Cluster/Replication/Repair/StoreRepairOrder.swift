@@ -10,6 +10,7 @@ package struct StoreRepairOrder: Codable, Equatable, Sendable {
     struct Damage: Codable, Equatable, Sendable {
         var finding: String
         var inode: UInt64
+        var foundSeconds: UInt64
     }
 
     /// Nil while no repair is due.
@@ -28,8 +29,8 @@ package struct StoreRepairOrder: Codable, Equatable, Sendable {
         return min(Self.longestPause, .seconds(5 << min(repairs - Self.repairsWithoutPause, 10)))
     }
 
-    mutating func begin(_ damage: Damage, nowSeconds: UInt64) {
-        if nowSeconds - min(nowSeconds, repairedSeconds) > Self.memorySeconds { repairs = 0 }
+    mutating func begin(_ damage: Damage) {
+        if damage.foundSeconds > repairedSeconds + Self.memorySeconds { repairs = 0 }
         self.damage = damage
     }
 
@@ -40,7 +41,8 @@ extension StoreRepairOrder {
     /// Stores an order for the present store.
     static func give(in directory: NodeDirectory, finding: String) throws(StorageError) {
         var order = load(directory)
-        order.begin(Damage(finding: finding, inode: inode(directory.store) ?? 0), nowSeconds: SystemClock.wallSeconds)
+        order.begin(
+            Damage(finding: finding, inode: inode(directory.store) ?? 0, foundSeconds: SystemClock.wallSeconds))
         try order.save(directory)
     }
 

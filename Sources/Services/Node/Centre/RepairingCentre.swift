@@ -51,6 +51,7 @@ final class RepairingCentre: SignalledNode {
     func nodeStatus() async throws(NodeError) -> NodeStatusAnswer {
         var status = NodeStatusAnswer(identity, files, own, traffic: fetch.peers.traffic, since: started)
         status.health = HealthAnswer(condition, files.directory)
+        status.damage = fetch.damage
         status.lineFaults = fetch.peers.lineFaults
         status.report(condition.outage)
         return status
