@@ -114,7 +114,7 @@ package final class PageScan: Sendable {
     private func check(_ file: DatabasePages, from page: Int) -> PageScanProgress.Outcome {
         guard file.hasChecksums else { return .noChecksums }
         do throws(StorageError) {
-            return .intact(next: try file.check(from: page, count: Self.stepBytes / file.pageBytes))
+            return .intact(next: try file.check(page, Self.stepBytes / file.pageBytes))
         } catch {
             if error.isDamage { return .damaged }
             logger.error("the page scan skips the rest of \(file.name): \(error)")
@@ -133,7 +133,7 @@ package final class PageScan: Sendable {
     /// Damage that the scan or a query has found. The first call that sees a finding logs it.
     package var findings: [DamageAnswer] {
         databases.compactMap { file -> DamageAnswer? in
-            guard case .damaged(_, let what)? = file.damage else { return nil }
+            guard case .damaged(_, let what)? = file.damage() else { return nil }
             let now = SystemClock.wallMilliseconds
             let known = state.withLock { state -> UInt64? in
                 let known = state.found[file.name]
@@ -146,7 +146,7 @@ package final class PageScan: Sendable {
         }
     }
 
-    fileprivate func warning(about damage: DamageAnswer) -> String {
+    func warning(about damage: DamageAnswer) -> String {
         let fact: Sentence = "The file \(damage.file) is damaged (\(damage.finding))."
         return fact.text + " " + remedy.text(for: damage.file)
     }

@@ -34,14 +34,11 @@ package struct DamageRemedy: Sendable {
     private func steps(for file: String) -> [Sentence] {
         func isNamed(_ path: String) -> Bool { path == file || path.hasSuffix("/" + file) }
         if isNamed(directory.index) { return [Self.rebuiltIndex] }
-        if isNamed(directory.forms) { return [Self.deletedForms] }
         guard configuration.role == .territory else { return [] }
         return (isNamed(directory.store) ? [repair] : []) + [replacement]
     }
 
     private static let rebuiltIndex: Sentence = "The node rebuilds this file by itself."
-    private static let deletedForms: Sentence =
-        "Restart the node: it deletes this file, with the forms that officers have not sent."
 
     private var repair: Sentence {
         """

@@ -1,24 +1,32 @@
 /// View of an open database for the background scan. It verifies pages, and gives no access to rows.
 package struct DatabasePages: Sendable {
-    private let file: DatabaseFile
-    package let pageBytes: Int
-
-    package init(_ file: DatabaseFile, pageBytes: Int = 4096) {
-        self.file = file
-        self.pageBytes = pageBytes
-    }
+    package typealias Check = @Sendable (_ first: Int, _ count: Int) throws(StorageError) -> Int?
 
     /// Name of the file in its folder.
-    package var name: String { file.path.split(separator: "/").last.map(String.init) ?? file.path }
-
-    package var hasChecksums: Bool { file.hasChecksums }
-
-    /// First mismatch that a query or a check has met in the file.
-    package var damage: StorageError? { file.damage }
-
+    package let name: String
+    package let pageBytes: Int
+    package let hasChecksums: Bool
+    /// Returns the first mismatch that a query or a check has met in the file.
+    package let damage: @Sendable () -> StorageError?
     /// Verifies pages as `DatabaseFile.checkPages` does.
-    package func check(from first: Int, count: Int) throws(StorageError) -> Int? {
-        try file.checkPages(from: first, count: count)
+    package let check: Check
+
+    /// - Parameter name: name or path of the file.
+    package init(
+        name: String, pageBytes: Int, hasChecksums: Bool, damage: @escaping @Sendable () -> StorageError?,
+        check: @escaping Check
+    ) {
+        self.name = name.split(separator: "/").last.map { String($0) } ?? name
+        self.pageBytes = pageBytes
+        self.hasChecksums = hasChecksums
+        self.damage = damage
+        self.check = check
+    }
+
+    package init(_ file: DatabaseFile, pageBytes: Int = 4096) {
+        self.init(
+            name: file.path, pageBytes: pageBytes, hasChecksums: file.hasChecksums, damage: { file.damage },
+            check: { first, count throws(StorageError) -> Int? in try file.checkPages(from: first, count: count) })
     }
 }
 

@@ -77,7 +77,12 @@ package final class FormFile: Sendable {
             """
         ])
 
-    package var pages: DatabasePages { DatabasePages(file) }
+    /// A check replaces a damaged file, so no finding remains.
+    package var pages: DatabasePages {
+        DatabasePages(
+            name: path, pageBytes: 4096, hasChecksums: file.withLock { $0 }?.hasChecksums ?? true, damage: { nil },
+            check: { first, count throws(StorageError) -> Int? in try self.checkPages(from: first, count: count) })
+    }
 
     package func close() throws(StorageError) { try file.withLock { $0 }?.close() }
 
