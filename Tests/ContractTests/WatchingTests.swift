@@ -217,6 +217,18 @@ import struct Portal.Reply
         #expect(healthy.contains("\nesep_line_fault 0\n"), "an alert finds the metric before the first fault")
     }
 
+    @Test(arguments: [[], ["store.sqlite"]]) func onlyAScanOfAllFilesIsAMetric(unchecked: [String]) throws {
+        let cluster = ClusterStatusAnswer.territory(
+            TerritoryStatusAnswer(
+                territory: "KZ-75", last: 9, frontier: 4, backlog: 5, isConnected: false, centreAddress: "a:1"))
+        let node = Self.node { node in
+            node.pageScan = PageScanAnswer(completedAt: "2026-01-01T00:00:07.250Z", uncheckedFiles: unchecked)
+        }
+        let text = MetricFamily.text(of: StatusMetrics.families(node, cluster))
+        #expect(text.contains("\nesep_page_scan_timestamp_seconds \(unchecked.isEmpty ? 1_767_225_607 : 0)\n"))
+        #expect(try NodeStatusAnswer(bytes: node.bytes) == node)
+    }
+
     @Test func damageAndTheLastRehearsalAreMetrics() throws {
         let cluster = ClusterStatusAnswer.territory(
             TerritoryStatusAnswer(
