@@ -33,6 +33,10 @@ package struct KeyringRepair: Sendable {
         try SmallFile.replace(path(beside: keyring, "damaged"), with: [])
     }
 
+    package static func unmark(_ keyring: String) throws(StorageError) {
+        try SmallFile.remove([path(beside: keyring, "damaged")])
+    }
+
     package static func isMarked(_ keyring: String) -> Bool { SmallFile.exists(path(beside: keyring, "damaged")) }
 
     // MARK: Replacing
@@ -79,7 +83,7 @@ package struct KeyringRepair: Sendable {
         let repaired = path(beside: keyring, "repaired")
         guard SmallFile.exists(repaired) else { return }
         try erase(keyring)
-        try SmallFile.remove([path(beside: keyring, "damaged")])
+        try unmark(keyring)
         try SmallFile.move(repaired, to: keyring)
     }
 
