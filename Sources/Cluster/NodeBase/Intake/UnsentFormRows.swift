@@ -14,7 +14,9 @@ package struct UnsentFormRows {
         self.failures = failures
         opened = Result { () throws(StorageError) in
             try failures.watching { () throws(StorageError) in
-                try FormFile(path: files.directory.forms, owner: files.owner, keyring: files.keyring)
+                try FormFile(path: files.directory.forms, owner: files.owner, keyring: files.keyring) { finding in
+                    logger.error("forms.sqlite was damaged and is replaced: \(finding). Its unsent forms are lost")
+                }
             }
         }
     }
