@@ -21,6 +21,8 @@ package struct NodeDirectory: Sendable {
     package var index: String { path("index.sqlite") }
     /// Forms that officers have begun and not sent (see `FormFile`).
     var forms: String { path("forms.sqlite") }
+    /// Times of recent restarts because of damage (see `RepairHistory`).
+    var repairs: String { path("repairs") }
     package var epochSlot: String { path("epoch.slot") }
     /// Default file of the operator's secret. This file and `epochSlot` together open the keyring.
     package var secret: String { path("secret") }
