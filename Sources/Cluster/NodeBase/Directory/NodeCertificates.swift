@@ -8,7 +8,7 @@ package import Vault
 /// has this key for as long as its directory exists.
 package enum NodeCertificates {
     /// Name of the private key in the keyring. The key is in PEM.
-    static let keyName = "tls key"
+    package static let keyName = "tls key"
 
     /// Stores the key and the certificates of a new node.
     package static func save(
@@ -28,15 +28,21 @@ package enum NodeCertificates {
     package static func text(of certificates: [[UInt8]]) -> [UInt8] { Array(certificates.map(pem).joined().utf8) }
 
     package static func identity(_ files: OpenedFiles) throws(NodeError) -> Identity {
-        let directory = files.directory
+        try identity(files.directory, files.configuration) { try files.keyring.secret($0) }
+    }
+
+    /// - Parameter secret: returns a secret of the keyring by its name.
+    package static func identity(
+        _ directory: NodeDirectory, _ configuration: NodeConfiguration, secret: (String) throws -> [UInt8]?
+    ) throws(NodeError) -> Identity {
         do {
-            guard let key = try clearKey(directory) ?? files.keyring.secret(keyName) else {
+            guard let key = try clearKey(directory) ?? secret(keyName) else {
                 throw StorageError.damaged(file: directory.keyring, what: "the private key of the node is missing")
             }
             let chain = certificates(String(decoding: try directory.read(directory.certificate), as: UTF8.self))
             let anchors = certificates(String(decoding: try directory.read(directory.authority), as: UTF8.self))
             return try Identity(
-                cluster: files.configuration.clusterBytes, certificates: chain,
+                cluster: configuration.clusterBytes, certificates: chain,
                 keyPEM: String(decoding: key, as: UTF8.self), authorities: anchors)
         } catch {
             throw NodeError(
