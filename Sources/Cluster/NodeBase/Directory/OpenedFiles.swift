@@ -37,7 +37,7 @@ package struct OpenedFiles: Sendable {
         let directory = NodeDirectory(options.directory)
         guard directory.isInitialised else { throw .noNode(options.directory) }
         let lock = try NodeError.translated(DirectoryLock(directory: directory.root.path, isReadOnly: isReadOnly))
-        if !isReadOnly, FileSystem(of: directory.root.path).copiesOnWrite { LogIndexMemory.leaveFiles() }
+        if !isReadOnly, FileSystem(of: directory.root.path).copiesOnWrite { FileLayer.keepLogIndexInMemory() }
         // An interrupted backup or rewrite can have filled the disk.
         if !isReadOnly { directory.removeBackupCopy() }
         if !isReadOnly { directory.removeRewriteRemains() }
@@ -68,6 +68,19 @@ package struct OpenedFiles: Sendable {
                 blind: BlindIndexKey(blind), awaitsKeys: awaitsKeys, waitsForAbsentVoters: options.waitsForAbsentVoters,
                 doesOwnWork: options.doesOwnWork, givenSecretFile: options.secretFile, oldFiles: OldFiles(directory))
         }
+    }
+
+    /// Returns the means to replace a keyring that does not open. The caller must hold the directory's lock.
+    package static func keyringRepair(
+        _ options: OpenOptions, _ configuration: NodeConfiguration
+    ) throws(NodeError) -> KeyringRepair {
+        let directory = NodeDirectory(options.directory)
+        let secretFile = options.secretFile ?? directory.secretFile(configured: configuration.secretFile)
+        let secret = try operatorsSecret(directory, file: secretFile)
+        return try NodeError.translated(
+            KeyringRepair(
+                path: directory.keyring, slot: directory.epochSlot, owner: configuration.owner, secret: secret,
+                draw: SystemRandom.bytes))
     }
 
     /// Creates the keyring of a new node, with a search key and the key tree of `seed`. Without `seed` the keyring
