@@ -36,7 +36,8 @@ package struct VoterInquiry: Sendable {
         }
     }
 
-    private func ask(_ address: String) async -> Reply? {
+    /// Returns nil if no node of the cluster greets at the address.
+    func connect(to address: String) async -> Transport.Connection? {
         guard let (host, port) = HostAndPort.parse(address) else { return nil }
         // No node may stop because of a question, so the greeting names no level of a group.
         var configuration = Configuration { .first }
@@ -45,14 +46,13 @@ package struct VoterInquiry: Sendable {
         configuration.connectMilliseconds = Self.connectMilliseconds
         configuration.handshakeMilliseconds = Self.greetingMilliseconds
         configuration.greetingMilliseconds = Self.greetingMilliseconds
-        let connection: Transport.Connection
-        do throws(TransportError) {
-            connection = try await Dialer.connect(
-                host: host, port: port, cluster: identity.cluster, identity: identity,
-                trust: .authorities(identity.authorities), configuration: configuration)
-        } catch {
-            return nil
-        }
+        return try? await Dialer.connect(
+            host: host, port: port, cluster: identity.cluster, identity: identity,
+            trust: .authorities(identity.authorities), configuration: configuration)
+    }
+
+    private func ask(_ address: String) async -> Reply? {
+        guard let connection = await connect(to: address) else { return nil }
         let wasSentState = state != nil
         let limit = Task {
             try await Task.sleep(for: wasSentState ? Self.judgementTime : Self.patience)
