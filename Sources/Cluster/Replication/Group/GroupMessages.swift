@@ -186,8 +186,7 @@ package final class GroupMessages: Sendable {
     private func begin(with copy: KeyringCopy, of peer: ReplicaID) throws(StorageError) {
         // Another part of the keys follows.
         guard !restart.wantsRestart, copy.isLastPart else { return }
-        let authority = try? Authority.held(own.identity) { name in copy.secrets.first { $0.name == name }?.bytes }
-        guard authority != nil else {
+        guard copy.holdsAuthority(of: own.identity) else {
             return peers.refuse(peer, "it sent keys, but not all that a member needs")
         }
         try keys.merge(copy)
