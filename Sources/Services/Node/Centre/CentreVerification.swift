@@ -136,6 +136,11 @@ struct CentreVerification {
         if damage == nil, raft.hasDamagedHead {
             damage = "a segment header is damaged; nothing is lost, and the next start writes it again"
         }
+        if !raft.damagedFiles.isEmpty {
+            let harmless = "the node needs none of the damaged bytes, and replaces these files as its log grows"
+            damage =
+                "damage in \(raft.damagedFiles.map { "raft/" + $0 }.joined(separator: ", ")): \(damage ?? harmless)"
+        }
         let log = VerifyReport.Check(
             name: "raft log", passed: damage == nil, finding: damage ?? Self.entries(of: stored))
         let membership = stored.membership
