@@ -26,6 +26,9 @@ struct PageScanProgress: Codable, Hashable, Sendable {
     /// Places at which the scan has found damage. A start checks them first, so that a restart hides no finding.
     var suspects: [Place] = []
     private var uncheckedFiles: [String] = []
+    /// Steps without progress. A check waits for a checkpoint before it calls a page damaged.
+    private var repeats = 0
+    private static let repeatsMost = 480
     /// True if the running or last pass has skipped the rest of a file.
     private(set) var hasFault = false
 
@@ -41,8 +44,10 @@ struct PageScanProgress: Codable, Hashable, Sendable {
         guard let place = next else { return }
         switch outcome {
         case .intact(let page?):
+            repeats = page == place.page ? repeats + 1 : 0
             next = Place(file: place.file, page: page)
-            return
+            if repeats < Self.repeatsMost { return }
+            (repeats, hasFault) = (0, true)
         case .intact(nil): break
         case .noChecksums: uncheckedFiles.append(place.file)
         case .damaged:

@@ -51,7 +51,7 @@ package struct DamageRemedy: Sendable {
     package var replacement: Sentence {
         """
         To replace the node, stop it and keep its directory. At the centre, run `esep territory reseat \
-        \(configuration.place) --node \(configuration.name) --force-unsafe --act ACT --basis BASIS`. Run \
+        \(configuration.place) --node \(configuration.name) --act ACT --basis BASIS`, and force it as it says. Run \
         `esep node join --token - --data NEW` with the printed token, and with `--partner` if the node has one. An \
         offline office restores its last backup to NEW instead. Before the first start, rescue the unsent cards with \
         `esep node adopt \(directory.root.path.shellWord) --data NEW`.

@@ -10,6 +10,7 @@ import Musl
 /// Release it only after SQLite has closed the file, because closing any descriptor drops the locks of the process.
 package final class IntactPages {
     private static let pageBytes = 4096
+    private static let format = PageFormat(size: pageBytes, hasChecksums: true)
     private static let logHeaderBytes = 32
     private static let frameHeaderBytes = 24
 
@@ -19,6 +20,8 @@ package final class IntactPages {
     private var places: [UInt32: (descriptor: Int32, offset: Int)] = [:]
     /// Pages whose newest version is damaged.
     private var damaged: Set<UInt32> = []
+    /// True if SQLite would drop committed transactions of the log.
+    private var hasDamagedLog = false
 
     /// Reads the whole file once. Its pages must have 4 KiB.
     package init(path: String) throws(StorageError) {
@@ -30,7 +33,9 @@ package final class IntactPages {
         for place in 0..<Int(length) / Self.pageBytes {
             note(UInt32(place + 1), in: file, at: place * Self.pageBytes)
         }
-        if log >= 0 { readLog(of: Int(logLength)) }
+        guard log >= 0 else { return }
+        readLog(of: Int(logLength))
+        hasDamagedLog = (try? LeftWAL.check(database: path)) == nil
     }
 
     deinit {
@@ -39,7 +44,7 @@ package final class IntactPages {
     }
 
     /// True if some pages are damaged. False for a file without checksums, in which no page counts as intact.
-    package var hasDamage: Bool { !damaged.isEmpty && !places.isEmpty }
+    package var hasDamage: Bool { (hasDamagedLog || !damaged.isEmpty) && !places.isEmpty }
 
     package var numbers: [UInt32] { places.keys.sorted() }
 
@@ -57,7 +62,10 @@ package final class IntactPages {
         let frameBytes = Self.frameHeaderBytes + Self.pageBytes
         var uncommitted: [(number: UInt32, offset: Int)] = []
         for offset in stride(from: Self.logHeaderBytes, through: length - frameBytes, by: frameBytes) {
-            guard let header = Self.bytes(16, in: log, at: offset), header[8...].elementsEqual(salts) else { continue }
+            guard let header = Self.bytes(16, in: log, at: offset) else { continue }
+            // Frames of an earlier use of the log have other salts. One different bit is damage.
+            let difference: Int = zip(header[8...], salts).reduce(0) { $0 + ($1.0 ^ $1.1).nonzeroBitCount }
+            guard difference <= 1 else { continue }
             uncommitted.append((bigEndianNumber(header[..<4]), offset + Self.frameHeaderBytes))
             guard bigEndianNumber(header[4..<8]) > 0 else { continue }
             for (number, offset) in uncommitted { note(number, in: log, at: offset) }
@@ -81,9 +89,10 @@ package final class IntactPages {
     /// Returns a page without its checksum; nil if the page is damaged or the disk cannot read it.
     private static func content(of number: UInt32, in descriptor: Int32, at offset: Int) -> [UInt8]? {
         guard let page = bytes(pageBytes, in: descriptor, at: offset),
-            page.withUnsafeBytes({ PageChecksum.isValid($0, number: number) })
+            number > 0,
+            page.withUnsafeBytes({ format.firstMismatch(in: $0, at: Int64(number - 1) * Int64(pageBytes)) }) == nil
         else { return nil }
-        return Array(page.dropLast(PageChecksum.reservedBytes))
+        return Array(page.dropLast(Int(PageFormat.reservedBytes)))
     }
 
     private static func bytes(_ count: Int, in descriptor: Int32, at offset: Int) -> [UInt8]? {

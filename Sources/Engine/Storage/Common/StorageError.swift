@@ -68,6 +68,11 @@ extension StorageError: CustomStringConvertible {
             \(file): the disk failed to sync; the last write may or may not be stored. The node stops. \
             Check the disk, then start the node again: it continues from what the disk holds.
             """
+        case .damaged(let file, let what) where isPageDamage:
+            """
+            \(file): damaged: \(what). Nothing was changed. `esep node status` says how to restore the file, and at a \
+            stopped node `esep node verify` does.
+            """
         case .damaged(let file, let what):
             "\(file): damaged: \(what). Nothing was changed. Restore the file from a backup, or rebuild this node."
         case .deletedIndex(let file, let what):
