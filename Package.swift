@@ -69,6 +69,8 @@ let package = Package(
         .systemLibrary(
             name: "CSQLite", path: "Sources/Engine/CSQLite", pkgConfig: "sqlite3", providers: [.apt(["libsqlite3-dev"])]
         ),
+        .systemLibrary(
+            name: "CZlib", path: "Sources/Engine/CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
         module("Engine/Basics"),
         module("Engine/Vault", [crypto, cryptoExtras]),
         module("Engine/Consensus"),
@@ -79,10 +81,9 @@ let package = Package(
         module(
             "Engine/Transport",
             ["Wire", "Vault", "CLZ4", nioCore, nioPosix, nioSSL, nioTLS, x509, asn1, crypto, logging]),
-        module("Engine/Storage", engine + ["CSQLite"]),
+        module("Engine/Storage", engine + ["CSQLite", "CZlib"]),
 
         // Law: the law as data and pure rules.
-        .systemLibrary(name: "CZlib", path: "Sources/Law/CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
         module("Law/JSON"),
         module("Law/LawData", exclude: ["Editions", "Released", "Stories"]),
         module("Law/Alphabets"),

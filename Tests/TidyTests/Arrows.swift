@@ -8,11 +8,12 @@ enum Arrows {
         (
             "Engine",
             [
-                "CFiles", "CLZ4", "CSQLite", "Basics", "Vault", "Consensus", "Uplink", "Records", "Wire", "Roles",
+                "CFiles", "CLZ4", "CSQLite", "CZlib", "Basics", "Vault", "Consensus", "Uplink", "Records", "Wire",
+                "Roles",
                 "Transport", "Storage",
             ]
         ),
-        ("Law", ["CZlib", "JSON", "LawData", "Alphabets", "Law", "Accounts", "Reports", "Sheets", "Generator"]),
+        ("Law", ["JSON", "LawData", "Alphabets", "Law", "Accounts", "Reports", "Sheets", "Generator"]),
         ("Cluster", ["Contract", "StoreBase", "TerritoryShard", "CentreState", "NodeBase", "Replication"]),
         ("Services", ["Admin", "LegalServices", "Node"]),
         ("Front", ["Terminal", "Client", "PageData", "Pages", "Portal"]),

@@ -1,9 +1,8 @@
 import CSQLite
-import Basics
 import Synchronization
 
-/// SQLite's own check of a whole database file (`PRAGMA integrity_check`). It finds damaged pages, and rows that an
-/// index lacks. Equal bytes prove neither: a damaged file is copied as it is.
+/// Check of a whole database file: the checksums of its pages, and SQLite's `PRAGMA integrity_check`. It finds damaged
+/// pages, and rows that an index lacks.
 package final class DatabaseCheck: Sendable {
     private struct State: @unchecked Sendable {
         /// Connection of the running check. SQLite allows an interruption from any thread.
@@ -30,19 +29,27 @@ package final class DatabaseCheck: Sendable {
         self.held = held
     }
 
-    /// Returns the findings in SQLite's words. They name tables and pages, but no value. Empty for a sound database.
+    /// Returns the findings. They name tables and pages, but no value. Empty for a sound database.
     /// Changes nothing.
     package func run() throws(StorageError) -> [String] {
-        if let held { return try check(held.connection) }
+        if let held { return try check(held.connection, isWhole: true) }
         // Without a write-ahead log, SQLite needs no other file, and locks none.
         guard try SmallFile.length(path + "-wal") > 0 else {
-            let name = "file:\(Self.escaped(path))?immutable=1"
-            return try run(try Connection(name, file: path, flags: SQLITE_OPEN_READONLY | SQLITE_OPEN_URI))
+            let name = FileLayer.uri(path, "immutable=1")
+            let connection = try Connection(name, file: path, flags: SQLITE_OPEN_READONLY | SQLITE_OPEN_URI)
+            defer { try? connection.close() }
+            return try check(connection, isWhole: true)
+        }
+        do throws(StorageError) {
+            try LeftWAL.check(database: path)
+        } catch .damaged(_, let what) {
+            return [what]
         }
         let file = try ReadOnlyFile(path: path)
         defer { file.close() }
         let connection = try Connection(path: path)
-        return try run(connection, "PRAGMA locking_mode=EXCLUSIVE;")
+        defer { try? connection.close() }
+        return try check(connection, "PRAGMA locking_mode=EXCLUSIVE;", isWhole: false)
     }
 
     /// Returns the findings in the rows of `query`. One row can have several, below a title such as
@@ -59,17 +66,14 @@ package final class DatabaseCheck: Sendable {
         }
     }
 
-    private func run(_ connection: Connection, _ setting: String = "") throws(StorageError) -> [String] {
-        defer { try? connection.close() }
-        return try check(connection, setting)
-    }
-
-    private func check(_ connection: Connection, _ setting: String = "") throws(StorageError) -> [String] {
+    /// - Parameter isWhole: true if the file is complete without its write-ahead log. Otherwise only SQLite knows which
+    ///   pages of the file are outdated, so free pages are not verified.
+    private func check(_ connection: Connection, _ setting: String = "", isWhole: Bool) throws(StorageError) -> [String]
+    {
         state.withLock { $0.connection = connection.handle }
         defer { state.withLock { $0.connection = nil } }
-        guard !state.withLock({ $0.isInterrupted }) else {
-            throw .failed(file: path, code: SQLITE_INTERRUPT, message: "its check was interrupted")
-        }
+        try checkInterruption()
+        let pages = try isWhole ? connection.mismatchingPages(limit: 20, goesOn: checkInterruption) : []
         do throws(StorageError) {
             // Rows are looked up in their indexes in random order, so a larger cache saves many reads.
             // The setting comes first: the other statement already reads the file.
@@ -78,14 +82,14 @@ package final class DatabaseCheck: Sendable {
             let findings = Self.findings(in: rows)
             // The rows before a failure name the damaged pages, and the failure does not.
             if let failure, findings.isEmpty { throw failure }
-            return findings
+            return pages + findings
         } catch .damaged(_, let what) {
-            return [what]
+            return pages.isEmpty ? [what] : pages
         }
     }
 
-    /// Returns a path for a URI of SQLite.
-    private static func escaped(_ path: String) -> String {
-        path.escaping(["%": "%25", "?": "%3f", "#": "%23"])
+    private func checkInterruption() throws(StorageError) {
+        guard state.withLock({ $0.isInterrupted }) else { return }
+        throw .failed(file: path, code: SQLITE_INTERRUPT, message: "its check was interrupted")
     }
 }

@@ -22,6 +22,8 @@ package final class DatabaseFile: Sendable {
     }
 
     package let path: String
+    /// False for a file that `DatabaseRewrite` has yet to convert. Its pages are not verified.
+    package let hasChecksums: Bool
     /// Set if the file is opened read-only and stays unchanged.
     private let readOnlyFile: ReadOnlyFile?
     private let writing: SerialConnection
@@ -59,6 +61,8 @@ package final class DatabaseFile: Sendable {
     ) throws(StorageError) {
         self.path = path
         readOnlyFile = try isReadOnly ? ReadOnlyFile(path: path) : nil
+        // Commands that only read get the transactions before the damage.
+        if !isReadOnly { try LeftWAL.check(database: path) }
         self.durability = durability
         isPaced = paced
         var pragmas = isReadOnly ? ["locking_mode=EXCLUSIVE"] : []
@@ -77,6 +81,7 @@ package final class DatabaseFile: Sendable {
         } catch {
             throw StorageError(error, file: path)
         }
+        hasChecksums = writing.use { $0.hasChecksums }
         reading = isReadOnly ? nil : ReadingConnections(path: path, cacheKilobytes: cacheKilobytes)
         try setSyncLevel()
         try migrate(schema, owner: owner, admits)
@@ -306,11 +311,7 @@ package final class DatabaseFile: Sendable {
             return try writing.use { connection -> PinnedDatabaseFile? in
                 // No reader of older pages begins meanwhile, and most of the present ones end at once.
                 for _ in 0..<20 {
-                    if !checkpointer.isRunning, let pass = try WALCheckpointer.pass(connection),
-                        pass.copied == pass.length
-                    {
-                        growth.noteCheckpoint()
-                        marks.withLock { $0.checkpointCompleted() }
+                    if try copyWholeLog(connection) {
                         let commits = growth.commits
                         let held = try PinnedDatabaseFile(path: path) { [self] in
                             release(hasGrown: growth.commits > commits)
@@ -324,6 +325,39 @@ package final class DatabaseFile: Sendable {
             }
         } catch {
             throw StorageError(error, file: path)
+        }
+    }
+
+    /// Runs a checkpoint on the writing connection. Returns true if the file is then complete without its log.
+    private func copyWholeLog(_ connection: Connection) throws -> Bool {
+        guard !checkpointer.isRunning, let pass = try WALCheckpointer.pass(connection), pass.copied == pass.length
+        else { return false }
+        growth.noteCheckpoint()
+        marks.withLock { $0.checkpointCompleted() }
+        return true
+    }
+
+    /// First damaged page that a connection to this file has met.
+    package var damage: StorageError? { PageDamage.finding(in: path) }
+
+    /// Verifies pages of the file beside the turns, also free ones. Pages count from 1.
+    ///
+    /// - Returns: the next page to verify. Nil after the last one, and for a file without checksums.
+    package func checkPages(from first: Int, count: Int) throws(StorageError) -> Int? {
+        switch try read({ try $0.filter?.scan(from: first, count: count) }) {
+        case nil: return nil
+        case .sound(let next)?: return next
+        case .mismatch(let page)?:
+            // A checkpoint may be writing this page, or the log may have a newer version of it.
+            return try whileOpen {
+                try writing.use { connection in
+                    let isWhole =
+                        try readOnlyFile == nil ? copyWholeLog(connection) : SmallFile.length(path + "-wal") == 0
+                    guard isWhole else { return readOnlyFile == nil ? page : page + 1 }
+                    guard case .mismatch? = try connection.filter?.scan(from: page, count: 1) else { return page + 1 }
+                    throw connection.failure(SQLITE_CORRUPT, message: PageDamage.mismatch(ofPage: page))
+                }
+            }
         }
     }
 

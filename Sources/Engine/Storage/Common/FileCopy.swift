@@ -15,6 +15,7 @@ final class FileCopy {
     /// cause.
     private static let restartLimit = 8
 
+    private let source: Connection
     private let target: OpaquePointer
     private var handle: OpaquePointer?
     private let path: String
@@ -23,8 +24,10 @@ final class FileCopy {
 
     init(of source: Connection, to path: String) throws(StorageError) {
         self.path = path
+        self.source = source
         var opened: OpaquePointer?
-        let code = sqlite3_open_v2(path, &opened, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, nil)
+        let name = FileLayer.uri(ofNew: path, hasChecksums: source.hasChecksums)
+        let code = sqlite3_open_v2(name, &opened, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_URI, nil)
         guard code == SQLITE_OK, let opened else {
             sqlite3_close(opened)
             throw StorageError(sqlite: code, message: "the copy cannot be opened", file: path)
@@ -54,6 +57,8 @@ final class FileCopy {
         case SQLITE_OK, SQLITE_BUSY, SQLITE_LOCKED:
             guard restarts <= Self.restartLimit else { throw failure(SQLITE_ABORT) }
             return false
+        case FileLayer.mismatch where FileLayer.filter(of: target)?.lastMismatch == nil:
+            throw source.failure(code, message: "it cannot be read")
         default: throw failure(code)
         }
     }

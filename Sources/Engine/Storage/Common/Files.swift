@@ -37,9 +37,12 @@ package enum SmallFile {
         if descriptor >= 0 {
             var status = stat()
             if fstat(descriptor, &status) == 0 {
-                let zeros = [UInt8](repeating: 0, count: Int(status.st_size))
-                // A full disk can refuse this. The deletion counts.
-                try? writeAll(zeros, to: descriptor, path: path)
+                let (length, step) = (Int(status.st_size), 1 << 20)
+                for start in stride(from: 0, to: length, by: step) {
+                    let zeros = [UInt8](repeating: 0, count: min(step, length - start))
+                    // A full disk can refuse this. The deletion counts.
+                    guard (try? writeAll(zeros, to: descriptor, path: path)) != nil else { break }
+                }
                 fsync(descriptor)
             }
             close(descriptor)

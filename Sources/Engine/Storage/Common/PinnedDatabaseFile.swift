@@ -57,7 +57,7 @@ package final class PinnedDatabaseFile: Sendable {
         if isFirst { release() }
     }
 
-    /// Returns exactly `count` bytes. Throws `.full` after `close`.
+    /// Returns exactly `count` bytes, and verifies them if they are whole pages. Throws `.full` after `close`.
     package func read(at offset: UInt64, count: Int) throws(StorageError) -> [UInt8] {
         try isClosed.withLock { isClosed throws(StorageError) -> [UInt8] in
             guard !isClosed else { throw StorageError.full(file: path) }
@@ -76,7 +76,7 @@ package final class PinnedDatabaseFile: Sendable {
             }
             filled = code == SQLITE_OK ? count : 0
         }
-        guard code == SQLITE_OK else { throw StorageError(sqlite: code, message: "it cannot be read", file: path) }
+        guard code == SQLITE_OK else { throw reader.connection.failure(code, message: "it cannot be read") }
         return bytes
     }
 

@@ -14,6 +14,7 @@ package final class Connection {
     ///   - name: path or URI of the database.
     ///   - file: path for errors; nil for `name`.
     init(_ name: String, file: String? = nil, flags: Int32) throws(StorageError) {
+        FileLayer.register()
         var opened: OpaquePointer?
         let code = sqlite3_open_v2(name, &opened, flags, nil)
         guard code == SQLITE_OK, let opened else {
@@ -22,6 +23,7 @@ package final class Connection {
         }
         handle = opened
         self.file = file ?? name
+        if flags & SQLITE_OPEN_CREATE != 0 { reserveChecksumBytes() }
     }
 
     /// Opens an existing database for reading and writing, without the settings of `DatabaseFile`.
@@ -147,7 +149,7 @@ package final class Connection {
     func failure(_ code: Int32) -> StorageError {
         let extended = sqlite3_extended_errcode(handle)
         let text = sqlite3_errmsg(handle).map { String(cString: $0) } ?? "unknown error"
-        return StorageError(sqlite: extended & 0xFF == code & 0xFF ? extended : code, message: text, file: file)
+        return failure(extended & 0xFF == code & 0xFF ? extended : code, message: text)
     }
 }
 
@@ -346,8 +348,8 @@ extension StorageError {
             self = .failedSync(file: file)
         case (_, SQLITE_FULL), (ioErrorSharedMemorySize, _):
             self = .full(file: file)
-        case (_, SQLITE_CORRUPT), (_, SQLITE_NOTADB):
-            self = .damaged(file: file, what: message)
+        case (FileLayer.mismatch, _), (_, SQLITE_CORRUPT), (_, SQLITE_NOTADB):
+            self = PageDamage.error(message, in: file)
         case (_, SQLITE_BUSY), (_, SQLITE_LOCKED):
             self = .locked(file: file)
         default:
