@@ -59,7 +59,9 @@ struct AuditorPagesTests {
         let session = NationSession(node: node, language: language, role: .auditor, login: "evidence")
         let fields = ["from": "1.3.2026"]
         let page = try await session.send("journal/evidence", fields)
-        for text in ["<dd>\(Labels.word(for: true)[language])</dd>", "С. Омарова", "000001-P", "a.serikova"] {
+        // Cards of unregistered senders are accepted, but held.
+        let accepted = "<dd>\(Labels.word(for: true)[language]), "
+        for text in [accepted, "С. Омарова", "000001-P", "a.serikova"] {
             #expect(page.html.contains(text), "\(text) is missing")
         }
         let queries = node.questions.map(\.query)
