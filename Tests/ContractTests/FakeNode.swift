@@ -230,6 +230,8 @@ extension FakeNode {
         throw NodeError(.needsSecondOfficer, "Request 7 waits for a second \(role.rawValue).", remedy: "esep approve 7")
     }
 
+    func requireStillPermitted(_ call: ServiceCall, secondOfficer role: OfficerRole?) throws(NodeError) {}
+
     private func find(_ call: ServiceCall) throws(NodeError) -> Answer {
         let request: PersonFindRequest = try call.request()
         let query = try SubjectQuery(request)

@@ -76,11 +76,8 @@ extension Answering {
     /// Stores the request and throws its number if a second officer must agree first. Only the centre's leader calls
     /// this, before it does anything.
     func requireSecondOfficer(for admitted: Admitted) async throws(ProblemAnswer) {
-        let (needs, call) = (admitted.grant.needs, admitted.question.call)
-        guard !isTerritory,
-            needs.contains(.secondOfficer)
-                || (needs.contains(.secondOfficerForSome) && SecondOfficer.isNeeded(for: call.operation, call.body))
-        else { return }
+        guard let role = secondOfficer(for: admitted) else { return }
+        let call = admitted.question.call
         // A request that cannot be read must not wait for an officer.
         if case .one(let type)? = call.operation.row.request, let type = type as? any ContractValue.Type {
             do throws(ContractError) {
@@ -90,8 +87,29 @@ extension Answering {
                     Sentence(error.sentence), remedy: "`/v1/openapi.json` describes the request.", field: error.field)
             }
         }
-        let role = admitted.question.officer?.role ?? .operator
         try await asked { () async throws(NodeError) in try await node.requireSecondOfficer(for: call, role: role) }
+    }
+
+    /// Answers a request that needs no second officer now. It commits nothing once it has lost its permission.
+    func answerWhilePermitted(_ admitted: Admitted) async throws(ProblemAnswer) -> Reply {
+        let (node, question) = (node, admitted.question)
+        guard !isTerritory, !question.call.operation.isRead else { return try await answerHere(question) }
+        let (call, role) = (question.call, secondOfficer(for: admitted))
+        let check: Preconditions.Check = { () throws(NodeError) in
+            try node.requireStillPermitted(call, secondOfficer: role)
+        }
+        return try await Preconditions.holding(check) { () async throws(ProblemAnswer) in try await answerHere(question)
+        }
+    }
+
+    /// Returns the role of the second officer that the table of rights demands; nil if it demands none.
+    private func secondOfficer(for admitted: Admitted) -> OfficerRole? {
+        let (needs, call) = (admitted.grant.needs, admitted.question.call)
+        guard !isTerritory,
+            needs.contains(.secondOfficer)
+                || (needs.contains(.secondOfficerForSome) && SecondOfficer.isNeeded(for: call.operation, call.body))
+        else { return nil }
+        return admitted.question.officer?.role ?? .operator
     }
 }
 

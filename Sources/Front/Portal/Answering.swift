@@ -52,7 +52,7 @@ package struct Answering: Sendable {
             if !row.traits.contains(.needsNoLeader), await node.asksLeader() {
                 guard !isForwarded else { throw NodeError.movedLead.problem }
                 if let reply = await answerAtFollower(question) { return reply }
-                return try await forward(question)
+                return try await forwardToLeader(admitted)
             }
             if !isTerritory, !isForwarded, question.call.operation == .feedFacts {
                 return try await answerFeed(question)
@@ -73,7 +73,7 @@ package struct Answering: Sendable {
             // A starting node can have applied its recovery during the wait for a leader.
             try requireCurrentOfficer(of: question, isForwarded: isForwarded)
             try await requireSecondOfficer(for: admitted)
-            return try await answerHere(question)
+            return try await answerWhilePermitted(admitted)
         } catch {
             var problem = error
             if question.call.operation.isRead { problem.isDefinite = true }

@@ -61,6 +61,7 @@ package enum GroupText {
 
     /// Returns the text for the end of a recovery, which changes no member.
     package static func recoveryText(_ answer: MemberChangeAnswer) -> String {
-        answer.isDone ? "Done: \(answer.warning)." : "Nothing was changed. It would mean: \(answer.warning)."
+        guard !answer.warning.isEmpty else { return "The centre waits for no territory. Nothing was changed." }
+        return answer.isDone ? "Done: \(answer.warning)." : "Nothing was changed. It would mean: \(answer.warning)."
     }
 }

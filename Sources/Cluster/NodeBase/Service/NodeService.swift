@@ -41,6 +41,10 @@ package protocol NodeService: Sendable {
     /// Stores a request that needs a second officer, and throws `.needsSecondOfficer` with the number of the stored
     /// request. Returns without an effect if there is no second officer of this role. Only the centre stores requests.
     func requireSecondOfficer(for call: ServiceCall, role: OfficerRole) async throws(NodeError)
+    /// Throws if an admitted request may no longer commit: its officer was disabled, or it needs a second officer now.
+    ///
+    /// - Parameter role: role of the second officer that the table of rights demands; nil if it demands none.
+    func requireStillPermitted(_ call: ServiceCall, secondOfficer role: OfficerRole?) throws(NodeError)
     /// Throws while the node can have lost the dismissal of an officer. A territory never throws.
     func requireCurrentOfficers() throws(NodeError)
     /// Writes to the journal that a signed-in officer had no right to a request. Only logs a failure, because the

@@ -104,6 +104,8 @@ package struct MembershipPlan {
         }
     }
 
+    /// Plans only the steps that are not in effect yet, so every request can be repeated.
+    ///
     /// A new voter may be a node that has only joined. The caller must add such a node before it proposes the steps.
     ///
     /// - Parameter running: nodes that are connected to the leader, including those that are not members.
@@ -120,8 +122,11 @@ package struct MembershipPlan {
         switch change.verb {
         case .add: steps = replicas.sorted().filter { !membership.isMember($0) }.map { .addLearner($0) }
         case .promote: steps = replicas.filter { !membership.voters.contains($0) }.map { .promote($0) }
-        case .demote: steps = replicas.map { .demote($0) }
-        case .remove: steps = replicas.map { .remove($0) }
+        case .demote: steps = replicas.filter { !membership.learners.contains($0) }.map { .demote($0) }
+        case .remove:
+            steps = replicas.filter { !membership.isRetired($0) }.map {
+                membership.isMember($0) ? .remove($0) : .retire($0)
+            }
         case .replace where membership.isRetired(replicas[0]) && membership.voters.contains(replicas[1]): steps = []
         case .replace: steps = [.remove(replicas[0]), .promote(replicas[1])]
         // `MemberOperations.change` handles these verbs without a plan.

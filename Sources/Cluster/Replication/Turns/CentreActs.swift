@@ -52,7 +52,29 @@ package struct CentreActs: Sendable {
         if published.openTerm == nil, await node.readable(.cards) == nil {
             return acts.map { _ in .notLeading }
         }
-        return try await node.trials.commitIfApplicable(acts) { await node.act(acts).value() }
+        // An access entry records something that has happened, so no later change can make it wrong.
+        let isConditional = acts.contains { if case .control = $0 { true } else { false } }
+        return try await node.trials.commitIfApplicable(acts) { () async throws(NodeError) -> [OwnOutcome] in
+            if isConditional, try await !checkPreconditions() { return acts.map { _ in .notLeading } }
+            return await node.act(acts).value()
+        }
+    }
+
+    /// Submits a membership change or a leadership transfer, in one order with all other administrative operations.
+    package func changeGroup(_ input: (Ticket) -> CentreInput) async throws(NodeError) -> GroupOutcome {
+        try await node.trials.runAlone { () async throws(NodeError) -> GroupOutcome in
+            guard try await checkPreconditions() else { return .refused(.notLeader(leader: nil)) }
+            return await node.change(input).value()
+        }
+    }
+
+    /// Throws if a precondition of the request fails. Returns false if this node cannot know, because it does not lead.
+    private func checkPreconditions() async throws(NodeError) -> Bool {
+        guard !Preconditions.isEmpty else { return true }
+        // Leadership can have moved and returned during the wait. The store then lacks operations of the other leader.
+        if node.published.openTerm == nil, await node.readable(.cards) == nil { return false }
+        try Preconditions.require()
+        return true
     }
 
     // MARK: Read index

@@ -53,6 +53,9 @@ extension CentreNode {
         /// Voters that keep this pending member from campaigning: absent ones, and those that were migrated later.
         package var awaitedVoters: [ReplicaID] = []
 
+        /// True from the first entry of a membership change until its last entry is committed.
+        package var isChangingMembers: Bool { membership?.isJoint == true || membership != committedMembership }
+
         package func isMember(_ peer: ReplicaID) -> Bool { membership?.isMember(peer) ?? false }
 
         /// Returns true if this number is not a member and can never become one, as far as this node knows.

@@ -21,10 +21,8 @@ final class ProposalDryRuns: Sendable {
         self.store = store
     }
 
-    /// Dry-runs the operations, and then calls `commit`. Throws if they cannot be applied.
-    func commitIfApplicable(
-        _ acts: [OwnAct], _ commit: () async -> [OwnOutcome]
-    ) async throws(NodeError) -> [OwnOutcome] {
+    /// Runs `body` after the operations of all earlier callers have their outcomes. Later callers wait for its end.
+    func runAlone<Value>(_ body: () async throws(NodeError) -> Value) async throws(NodeError) -> Value {
         let own = Reply<Bool>()
         defer { own.give(true) }
         let earlier = last.withLock { last in
@@ -32,8 +30,22 @@ final class ProposalDryRuns: Sendable {
             return last
         }
         _ = await earlier?.value()
+        return try await body()
+    }
+
+    /// Dry-runs the operations, and then calls `commit`. Throws if they cannot be applied.
+    func commitIfApplicable(
+        _ acts: [OwnAct], _ commit: () async throws(NodeError) -> [OwnOutcome]
+    ) async throws(NodeError) -> [OwnOutcome] {
+        try await runAlone { () async throws(NodeError) in
+            try await requireApplicable(acts)
+            return try await commit()
+        }
+    }
+
+    private func requireApplicable(_ acts: [OwnAct]) async throws(NodeError) {
         switch await failure(of: acts) {
-        case .success(nil): return await commit()
+        case .success(nil): return
         case .success(let reason?):
             throw NodeError(
                 .refused, "The centre has tried this act and cannot apply it: \(reason). Nothing was changed.",

@@ -102,7 +102,8 @@ struct MemberDemote: Command {
 
 struct MemberRemove: Command {
     static let configuration = CommandConfiguration(
-        commandName: "remove", abstract: "Remove members permanently. Their numbers are never used again.")
+        commandName: "remove",
+        abstract: "Remove members or joined nodes permanently. Their numbers are never used again.")
     @Argument(help: "Names or numbers.") var nodes: [String]
     @OptionGroup var options: ChangeOptions
     func execute() async throws { try await options.change(.remove, nodes) }
@@ -153,10 +154,13 @@ struct MemberTransfer: Command {
             try await $0.ask(.transferLead, request)
         }
         if json { return Console.say(answer.json) }
-        Console.say(
-            answer.isDone
-                ? "\(answer.leader) leads, after \(answer.milliseconds) ms"
-                : "\(answer.leader) would lead in place of \(answer.before); nothing was changed")
+        if answer.isChanged {
+            Console.say("\(answer.leader) leads, after \(answer.milliseconds) ms")
+        } else if answer.leader == answer.before {
+            Console.say("\(answer.leader) leads already; nothing was changed")
+        } else {
+            Console.say("\(answer.leader) would lead in place of \(answer.before); nothing was changed")
+        }
         Console.say("quorum \(answer.quorum), failures tolerated \(answer.tolerated), before and after")
     }
 }

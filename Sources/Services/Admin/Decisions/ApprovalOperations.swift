@@ -11,6 +11,7 @@ package struct ApprovalOperations {
     let law: LawInForce
     let decisions: DecisionOperations
     let officers: OfficerOperations
+    let members: MemberOperations
     let secrets: OfficerSecrets
     let outcomes: ApprovalOutcomes
     /// Returns what a request for a destruction concerns, without names.
@@ -19,14 +20,15 @@ package struct ApprovalOperations {
     let carryOut: Handlers.Handler
 
     package init(
-        law: LawInForce, decisions: DecisionOperations, officers: OfficerOperations, secrets: OfficerSecrets,
-        outcomes: ApprovalOutcomes,
+        law: LawInForce, decisions: DecisionOperations, officers: OfficerOperations, members: MemberOperations,
+        secrets: OfficerSecrets, outcomes: ApprovalOutcomes,
         concerned: @escaping @Sendable (PersonalChangeRequest) throws(NodeError) -> [JSONValue.Member],
         carryOut: @escaping Handlers.Handler
     ) {
         self.law = law
         self.decisions = decisions
         self.officers = officers
+        self.members = members
         self.secrets = secrets
         self.outcomes = outcomes
         self.concerned = concerned
@@ -63,13 +65,14 @@ package struct ApprovalOperations {
             try requireAnotherPerson(in: call)
             return try await requirePassword(for: call)
         }
-        if [.registerSender, .closeSender].contains(call.operation), !law.current.isOn(.requiresLoadApproval) {
-            return
+        if try isWaived(call) { return }
+        var call = call
+        if call.operation == .changeMembers {
+            let change: MemberChangeRequest = try call.request()
+            // Such a request proposes nothing. If the group changes first, `requireStillPermitted` refuses it.
+            if try await members.isInEffect(change) { return }
+            call.query[MembershipBasis.parameter] = try await members.basis(of: change).text
         }
-        if call.operation == .issueToken {
-            guard try officers.tokens.opensPresentData(try call.request()) else { return }
-        }
-        if call.operation == .changeMembers, await isFinishedReplacement(call) { return }
         let request = StoredRequest(call)
         if let same = try waiting(like: request.bytes, of: call.caller) {
             try await requirePassword(for: call)
@@ -80,6 +83,24 @@ package struct ApprovalOperations {
         let id = try await secrets.keep(request: request.bytes)
         let approval = try await ask(call, role, request: id)
         throw try needsSecondOfficer(approval, call)
+    }
+
+    /// True if the present state exempts the request from approval, whoever asks.
+    private func isWaived(_ call: ServiceCall) throws(NodeError) -> Bool {
+        if [.registerSender, .closeSender].contains(call.operation) { return !law.current.isOn(.requiresLoadApproval) }
+        return try call.operation == .issueToken && !officers.tokens.opensPresentData(call.request())
+    }
+
+    /// Throws if the officer of a running request was disabled, or if its exemption from approval has ended.
+    package func requireStillPermitted(_ call: ServiceCall, secondOfficer role: OfficerRole?) throws(NodeError) {
+        let rules = rules
+        if let login = call.caller.login, rules.officers.officer(login)?.isDisabled == true {
+            throw NodeError(.forbidden, "\(login) was disabled during the request, so the change was not made.")
+        }
+        guard let role, rules.needsConsent(to: call.operation, call.body, role: role, of: call.caller),
+            try !isWaived(call)
+        else { return }
+        throw .outdatedPlan
     }
 
     /// Throws if a sole operator adds a login with the own IIN, which could approve nothing.
@@ -93,14 +114,6 @@ package struct ApprovalOperations {
         throw NodeError(
             .refused, "This IIN is your own. Nothing was changed.", remedy: rules.wayToSecondOfficer(.operator),
             field: "iin")
-    }
-
-    /// True if the call repeats a replacement that is complete. Such a call changes nothing, so it needs no approval.
-    private func isFinishedReplacement(_ call: ServiceCall) async -> Bool {
-        guard (try? MemberChangeRequest(bytes: call.body))?.verb == .replace,
-            let plan = try? await changeMembers(call.asDryRun)
-        else { return false }
-        return plan.before == plan.after
     }
 
     private func changeMembers(_ call: ServiceCall) async throws(NodeError) -> MemberChangeAnswer {
@@ -199,11 +212,16 @@ package struct ApprovalOperations {
     ) async throws(NodeError) -> Answer {
         let stored = try secrets.request(approval.request).flatMap { StoredRequest(bytes: $0) }
         let rules = rules
-        if let stored, rules.isUndisputed(stored, approval, by: caller) {
-            try rules.checkUndisputed(approval, caller)
-        } else {
-            try rules.checkApprover(caller, of: approval, stored)
+        // Either officer can be disabled until the request is carried out, for example by another approved request.
+        let checkOfficers: Preconditions.Check = { () throws(NodeError) in
+            let rules = self.rules
+            if let stored, rules.isUndisputed(stored, approval, by: caller) {
+                try rules.checkUndisputed(approval, caller)
+            } else {
+                try rules.checkApprover(caller, of: approval, stored)
+            }
         }
+        try checkOfficers()
         guard let request = stored else {
             throw NodeError(
                 .notFound, "This node does not hold the content of request \(approval.number). Nothing was changed.",
@@ -214,18 +232,28 @@ package struct ApprovalOperations {
             _ = try officers.planned(OfficerChanges(call), by: [call.caller, caller])
             try await officers.requirePassword(of: caller, agreeingBy: consent)
         }
-        if request.operation == .changeMembers { try await prepareVoters(call, approval, caller) }
+        if request.operation == .changeMembers {
+            try await Preconditions.holding(checkOfficers) { () async throws(NodeError) in
+                try await prepareVoters(call, approval)
+            }
+            // A change that is outdated or unsafe by now must not use the approval up.
+            _ = try await changeMembers(call.asDryRun)
+        }
         try await requireFinishedDerivation(for: call)
         // Committed first, so that two officers who agree at the same moment do not carry out the request twice.
         do throws(NodeError) {
-            try await decide(.given(number: approval.number), approval, caller)
+            try await Preconditions.holding(checkOfficers) { () async throws(NodeError) in
+                try await decide(.given(number: approval.number), approval, caller)
+            }
         } catch {
             throw error.isDefinite ? error : .unknownApproval(approval)
         }
         do throws(NodeError) {
             outcomes.set(.running, for: approval.number)
             let isHalved = rules.halvesSecret(request, approval)
-            let answer = isHalved ? try await officers.change(call, halving: approval) : try await carryOut(call)
+            let answer = try await Preconditions.holding(checkOfficers) { () async throws(NodeError) -> Answer in
+                isHalved ? try await officers.change(call, halving: approval) : try await carryOut(call)
+            }
             outcomes.set(.done, for: approval.number)
             return answer
         } catch {
@@ -243,17 +271,16 @@ package struct ApprovalOperations {
         guard let approval = UInt32(call.name("approval")).flatMap({ rules.approvals.approvals[$0] }),
             case .given = approval.state, rules.shows(approval, to: call.caller),
             let request = try secrets.request(approval.request).flatMap({ StoredRequest(bytes: $0) }),
-            request.operation == .changeMembers, let verb = try? MemberChangeRequest(bytes: request.body).verb,
-            ![.rekey, .goOn].contains(verb),
-            var plan = try? await changeMembers(request.call(of: approval.officer, approvedBy: call.caller).asDryRun),
-            plan.before == plan.after
+            request.operation == .changeMembers, let change = try? MemberChangeRequest(bytes: request.body),
+            try await members.isInEffect(change)
         else { return nil }
+        var plan = try await changeMembers(request.call(of: approval.officer, approvedBy: call.caller).asDryRun)
         plan.finish(isChanged: false)
         return plan
     }
 
     /// Waits for new voters before the approval is committed, so that an interruption does not use the approval up.
-    private func prepareVoters(_ call: ServiceCall, _ approval: Approval, _ approver: Caller) async throws(NodeError) {
+    private func prepareVoters(_ call: ServiceCall, _ approval: Approval) async throws(NodeError) {
         let request: MemberChangeRequest = try call.request()
         guard [.promote, .replace].contains(request.verb) else { return }
         let voters = NewVoters { step throws(NodeError) in
@@ -267,8 +294,8 @@ package struct ApprovalOperations {
                 remedy: "Request \(approval.number) still awaits approval. Approve it again when the nodes are ready.",
                 field: "nodes")
         }
-        // During the wait, the request can be withdrawn, and either officer can be disabled.
-        try rules.checkApprover(approver, of: rules.waiting(String(approval.number)))
+        // During the wait, the request can be withdrawn.
+        _ = try rules.waiting(String(approval.number))
     }
 
     private func withdraw(_ approval: Approval, _ caller: Caller) async throws(NodeError) -> ApprovalAnswer {

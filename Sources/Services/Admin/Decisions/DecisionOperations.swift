@@ -90,7 +90,7 @@ package struct DecisionOperations {
         _ request: SenderRegisterRequest, caller: Caller
     ) async throws(NodeError) -> SenderAnswer {
         let act = try ActRequest(request.act)
-        try await decide(try matters(of: request, act), act, caller)
+        try await decide(act, caller) { () throws(NodeError) in try matters(of: request, act) }
         var answer = try view(ofSender: request.code)
         if request.before != nil { answer.warning = loads.approvalWarning }
         return answer
@@ -159,7 +159,7 @@ package struct DecisionOperations {
     }
 
     func changeConfig(_ request: ConfigRequest, act: ActRequest, caller: Caller) async throws(NodeError) {
-        try await decide(try matters(of: request), act, caller)
+        try await decide(act, caller) { () throws(NodeError) in try matters(of: request) }
     }
 
     private func matters(of request: ConfigRequest) throws(NodeError) -> [Decision.Matter] {
@@ -253,8 +253,15 @@ package struct DecisionOperations {
         _ request: EditionEnactRequest, caller: Caller
     ) async throws(NodeError) -> EditionAnswer {
         let act = try ActRequest(request.act)
+        // The proof holds only beside the editions that are enacted now.
+        let orders = law.current.enacted.map(\.act)
         let source = try proven(request, act)
-        try await decide([.editionEnacted(source.text)], act, caller)
+        let check: Preconditions.Check = { () throws(NodeError) in
+            guard law.current.enacted.map(\.act) == orders else { throw .outdatedPlan }
+        }
+        try await Preconditions.holding(check) { () async throws(NodeError) in
+            try await decide([.editionEnacted(source.text)], act, caller)
+        }
         guard let view = law.editionAnswers.first(where: { $0.from == source.from.text }) else {
             throw NodeError(.inner, "The edition was committed, but is not in force here.", isDefinite: false)
         }
@@ -329,19 +336,38 @@ package struct DecisionOperations {
             } catch {
                 throw NodeError(.inner, "The authority cannot sign: \(error).")
             }
-            // Try the decision on a copy of the law. A decision that would fail when applied must not enter the log.
+            acts.append(.control(.decision(decision)))
+        }
+        try requireAcceptable(acts)
+        return acts
+    }
+
+    /// Tries each decision on a copy of the law. A decision that would fail when applied must not enter the log.
+    private func requireAcceptable(_ acts: [OwnAct]) throws(NodeError) {
+        for case .control(.decision(let decision)) in acts {
             if let refusal = try NodeError.translated(store.refusal(of: decision, on: SystemClock.today)) {
                 throw NodeError(.refused, Sentence(refusal.reason), remedy: Sentence(refusal.remedy))
             }
-            acts.append(.control(.decision(decision)))
         }
-        return acts
     }
 
     package func decide(
         _ matters: [Decision.Matter], _ act: ActRequest, _ caller: Caller
     ) async throws(NodeError) {
-        try await commit(signed(matters, act, caller))
+        let decisions = try signed(matters, act, caller)
+        let check: Preconditions.Check = { () throws(NodeError) in try requireAcceptable(decisions) }
+        try await Preconditions.holding(check) { () async throws(NodeError) in try await commit(decisions) }
+    }
+
+    /// Commits the decisions that `plan` derives from the present state. Throws if it derives others at the commit.
+    func decide(
+        _ act: ActRequest, _ caller: Caller, plan: @escaping @Sendable () throws(NodeError) -> [Decision.Matter]
+    ) async throws(NodeError) {
+        let matters = try plan()
+        let check: Preconditions.Check = { () throws(NodeError) in
+            guard try plan() == matters else { throw .outdatedPlan }
+        }
+        try await Preconditions.holding(check) { () async throws(NodeError) in try await decide(matters, act, caller) }
     }
 
     /// Commits a decision that has its signature already.

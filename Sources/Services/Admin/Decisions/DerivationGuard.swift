@@ -33,6 +33,11 @@ package struct DerivationGuard {
         else { throw .recomputing }
     }
 
+    /// Runs `body`, whose decisions are committed only if no derivation has begun before them.
+    package func committing(_ body: () async throws(NodeError) -> Void) async throws(NodeError) {
+        try await Preconditions.holding({ () throws(NodeError) in try requireUnchanged() }, body)
+    }
+
     /// Returns the result of a read that no derivation has overlapped.
     package static func read<Value>(
         _ store: CentreStore, _ body: () async throws(NodeError) -> Value

@@ -63,8 +63,14 @@ package struct LoadOperations {
 
     func close(_ call: ServiceCall) async throws(NodeError) -> SenderCloseAnswer {
         let request: SenderCloseRequest = try call.request()
-        let (load, counts) = try await reconcile(call)
-        try await decisions.decide([.loadClosed(load)], try ActRequest(request.act), call.caller)
+        let (load, counts, derivation) = try await reconcile(call)
+        try await derivation.committing { () async throws(NodeError) in
+            try await decisions.decide(try ActRequest(request.act), call.caller) { () throws(NodeError) in
+                // The cards were counted up to this cutover day.
+                guard senders.sender(load.sender)?.earlierUntil == load.until else { throw .outdatedPlan }
+                return [.loadClosed(load)]
+            }
+        }
         // The load's inspections now count as registered. Scripts close the next load, or run a report, at once.
         for _ in 0..<200 {
             guard (try? decisions.store.derivedPercent()) != nil else { break }
@@ -83,7 +89,7 @@ package struct LoadOperations {
     }
 
     /// Returns the closing decision, or throws if the centre's cards differ from the request. Changes nothing.
-    func reconcile(_ call: ServiceCall) async throws(NodeError) -> (ClosedLoad, LoadCounts) {
+    func reconcile(_ call: ServiceCall) async throws(NodeError) -> (ClosedLoad, LoadCounts, DerivationGuard) {
         let (request, code): (SenderCloseRequest, String) = (try call.request(), call.name("code"))
         try decisions.check(try ActRequest(request.act))
         _ = try await decisions.acts.confirmedReadIndex(.cards)
@@ -120,7 +126,7 @@ package struct LoadOperations {
         let load = ClosedLoad(
             sender: code, until: until, territories: territories, cards: request.cards, completeFrom: first,
             closedOn: sender.closedLoad?.closedOn ?? SystemClock.today)
-        return (load, counts)
+        return (load, counts, derivation)
     }
 
     private func count(_ code: String, until: Day) async throws(NodeError) -> LoadCounts {

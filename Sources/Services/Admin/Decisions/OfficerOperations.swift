@@ -105,15 +105,22 @@ package struct OfficerOperations {
         let drawn = try await draw(for: before, halves: try firstHalves(of: before, request, approval))
         // The passwords of a list take a minute, in which an officer can have been disabled.
         var officers = try planned(request, by: [call.caller])
+        // A revision protects only its own officer. Logins, certificates and closed territories concern others, too.
+        let matters = officers.flatMap(\.matters)
+        let check: Preconditions.Check = { () throws(NodeError) in
+            guard try planned(request, by: [call.caller]).flatMap(\.matters) == matters else { throw .outdatedPlan }
+        }
         for place in officers.indices {
             if let issued = drawn[place].issued { officers[place].officer.credential = issued.id }
             guard let token = drawn[place].token else { continue }
             officers[place].officer.tokens[officers[place].officer.tokens.count - 1].hash = token.hash
         }
         do throws(NodeError) {
-            try await decisions.decide(officers.flatMap(\.matters), try ActRequest(request.act), call.caller)
+            try await Preconditions.holding(check) { () async throws(NodeError) in
+                try await decisions.decide(officers.flatMap(\.matters), try ActRequest(request.act), call.caller)
+            }
         } catch var error {
-            // Each decision is applied by itself, so another operator's change can refuse a part of a list.
+            // Each decision is applied by itself, so a part of a list can be refused.
             let register = law.current.officers
             let isBegun = officers.contains { register.officer($0.officer.login) == $0.officer }
             if request.isList, isBegun { error.isDefinite = false }

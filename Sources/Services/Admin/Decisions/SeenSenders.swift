@@ -48,14 +48,18 @@ extension DecisionOperations {
                 .invalid, "The request names a certificate and the whole registration. Nothing was changed.",
                 remedy: "Give only one of them.", field: "registration")
         }
+        try await decide(try ActRequest(request.act), caller) { () throws(NodeError) in [try withdrawal(of: code)] }
+        return SenderAnswer(unknown: code, in: law.current.senders, offices: law.current.officeCodes)
+    }
+
+    private func withdrawal(of code: String) throws(NodeError) -> Decision.Matter {
         guard try registered(code).canBeWithdrawn else {
             throw NodeError(
                 .refused, "\(code) has had a certificate, a duty or a legacy register. Nothing was changed.",
                 remedy: "To refuse its documents, register a certificate for it and revoke that certificate.",
                 field: "registration")
         }
-        try await decide([.senderRevoked(code: code, certificateID: "")], try ActRequest(request.act), caller)
-        return SenderAnswer(unknown: code, in: law.current.senders, offices: law.current.officeCodes)
+        return .senderRevoked(code: code, certificateID: "")
     }
 }
 

@@ -37,7 +37,8 @@ package struct SetupEnding {
                 guard isInSetup else { return try await handler(call) }
                 let answer = try await handler(call)
                 do throws(NodeError) {
-                    try await endIfDue()
+                    // The request has ended its own exemption from approval.
+                    try await Preconditions.lifted { () async throws(NodeError) in try await endIfDue() }
                 } catch {
                     // The answer can have passwords that no node shows again.
                     logger.warning("setup has not ended yet, and the leader will retry: \(error)")
@@ -71,7 +72,10 @@ package struct SetupEnding {
             else { return }
             // A recovered centre passes through outdated officers and settings while lost decisions return.
             try decisions.acts.requireCurrentOfficers()
-            try await end()
+            let check: Preconditions.Check = { () throws(NodeError) in
+                guard try SetupRule(decisions.law.current.officers, secrets).isDue else { throw .outdatedPlan }
+            }
+            try await Preconditions.holding(check) { () async throws(NodeError) in try await end() }
         }
     }
 

@@ -39,6 +39,8 @@ package struct DrainOperations {
             return progress.answer(endsAfterSeconds: Self.seconds)
         }
         try await audit(caller)
+        // The audit log entry belongs to this term, so a later term must not be drained without one.
+        _ = try progress(in: standing.term)
         node.give(.drain)
         // The read index follows the input above, and proves that no other member leads and still proposes.
         _ = try await acts.confirmedReadIndex(.cards)

@@ -16,8 +16,38 @@ import Wire
 extension MemberOperations {
     /// Makes a new authority. All nodes get new certificates by themselves, except those that the request names.
     func replaceAuthority(
-        _ change: MemberChangeRequest, _ known: MembershipPlan.Knowledge, _ caller: Caller
+        _ change: MemberChangeRequest, _ known: MembershipPlan.Knowledge, on basis: MembershipBasis, _ caller: Caller
     ) async throws(NodeError) -> MemberChangeAnswer {
+        let (leaving, refused) = try excluded(by: change, known)
+        let group = known.group(known.membership.voters, learners: known.membership.learners)
+        var outcome = MemberChangeAnswer(before: group, after: group, isDone: false, warning: "")
+        if !leaving.isEmpty {
+            let removal = MemberChangeRequest(
+                verb: .remove, nodes: leaving.map { "\($0.number)" }, isDryRun: change.isDryRun, force: change.force)
+            outcome = try await self.change(removal, on: basis, caller: caller)
+        }
+        if change.isDryRun { return outcome }
+        // A node that joins or disconnects while the new key spreads would be left without a certificate.
+        let check: Preconditions.Check = { () throws(NodeError) in
+            let now = try excluded(by: change, knowledge())
+            guard now.leaving.isEmpty, now.refused == refused else { throw .outdatedPlan }
+        }
+        do throws(NodeError) {
+            try await Preconditions.holding(check) { () async throws(NodeError) in
+                try await replaceAuthority(refusing: refused, caller)
+            }
+        } catch {
+            throw leaving.isEmpty ? error : .onlyRemoved(leaving.map(known.name), error)
+        }
+        outcome.finish()
+        return outcome
+    }
+
+    /// Returns the nodes of the centre that must leave, and the keys of territories' nodes that get no certificate.
+    /// Throws if the replacement is refused now.
+    private func excluded(
+        by change: MemberChangeRequest, _ known: MembershipPlan.Knowledge
+    ) throws(NodeError) -> (leaving: [ReplicaID], refused: [String]) {
         try Self.requireShortChains(after: decisions.law.current.authority.next)
         let seats = try NodeError.translated(store.seats()).filter(\.isInUse)
         var named: [ReplicaID] = []
@@ -30,7 +60,7 @@ extension MemberOperations {
                 throw error
             }
         }
-        let leaving = named.filter(known.membership.isMember)
+        let leaving = named.filter { !known.membership.isRetired($0) }
         guard !leaving.contains(replica) else {
             throw NodeError(
                 .refused, "\(peers.own.name) leads the centre, so it cannot be shut out. Nothing was changed.",
@@ -50,22 +80,8 @@ extension MemberOperations {
                     """,
                 field: "nodes")
         }
-        let group = known.group(known.membership.voters, learners: known.membership.learners)
-        var outcome = MemberChangeAnswer(before: group, after: group, isDone: false, warning: "")
-        if !leaving.isEmpty {
-            let removal = MemberChangeRequest(
-                verb: .remove, nodes: leaving.map { "\($0.number)" }, isDryRun: change.isDryRun, force: change.force)
-            outcome = try await self.change(removal, caller: caller)
-        }
-        if change.isDryRun { return outcome }
-        let refused = seats.filter { change.nodes.contains($0.name) }.compactMap { $0.key?.hex }
-        do throws(NodeError) {
-            try await replaceAuthority(refusing: refused, caller)
-        } catch {
-            throw leaving.isEmpty ? error : .onlyRemoved(leaving.map(known.name), error)
-        }
-        outcome.finish()
-        return outcome
+        try requireWritable()
+        return (leaving, seats.filter { change.nodes.contains($0.name) }.compactMap { $0.key?.hex })
     }
 
     /// Throws if all nodes would refuse each other after the replacement with this number.

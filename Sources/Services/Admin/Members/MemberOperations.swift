@@ -48,7 +48,7 @@ package struct MemberOperations {
     }
 
     var replica: ReplicaID { peers.own.replica }
-    private var upgrade: UpgradeProgress { UpgradeProgress(node: node, peers: peers) }
+    var upgrade: UpgradeProgress { UpgradeProgress(node: node, peers: peers) }
 
     package func add(to handlers: inout Handlers) {
         handlers[.listMembers] = { _ throws(NodeError) in .list(try list()) }
@@ -56,10 +56,7 @@ package struct MemberOperations {
             .value(try await checkCluster(node: call.query["node"]))
         }
         handlers[.changeMembers] = { call throws(NodeError) in
-            let request: MemberChangeRequest = try call.request()
-            let voters = NewVoters { step throws(NodeError) in try await change(step, caller: call.caller) }
-            if let delay = try await voters.prepare(request) { throw delay }
-            return .value(try await change(request, caller: call.caller))
+            .value(try await change(call))
         }
         handlers[.transferLead] = { call throws(NodeError) in
             let request: TransferRequest = try call.request()
@@ -164,9 +161,9 @@ package struct MemberOperations {
         return state.leader == nil ? "candidate" : "follower"
     }
 
-    // MARK: Changes
+    // MARK: Safety
 
-    private func knowledge() throws(NodeError) -> MembershipPlan.Knowledge {
+    func knowledge() throws(NodeError) -> MembershipPlan.Knowledge {
         let published = node.published
         guard let membership = published.membership, published.standing?.role == .leader else { throw .noLeader }
         let stored = try NodeError.translated(store.members())
@@ -179,156 +176,6 @@ package struct MemberOperations {
         ) {
             published.caughtUp.contains($0)
         }
-    }
-
-    func change(_ change: MemberChangeRequest, caller: Caller) async throws(NodeError) -> MemberChangeAnswer {
-        let known = try knowledge()
-        if change.verb == .goOn { return try await goOn(change, known, caller) }
-        if change.verb == .rekey { return try await replaceAuthority(change, known, caller) }
-        let running = known.names.keys.filter { peers.lastState(of: $0) != nil }
-        var plan = try MembershipPlan(change, known, running: Set(running))
-        if plan.warning.isEmpty { plan.warning = upgrade.warning(aboutVoters: plan.after.voters) ?? "" }
-        var outcome = MemberChangeAnswer(before: plan.before, after: plan.after, isDone: false, warning: plan.warning)
-        if change.isDryRun { return outcome }
-        guard !plan.steps.isEmpty else {
-            // A leader that was cut off can know a group that the others have changed since.
-            _ = try await acts.confirmedReadIndex()
-            outcome.finish(isChanged: false)
-            return outcome
-        }
-        guard plan.warning.isEmpty || change.force == MemberChangeRequest.sentence else {
-            throw NodeError(
-                .refused, "Refused: \(plan.warning).",
-                remedy: "To do it anyway, type --force-unsafe \"\(MemberChangeRequest.sentence)\".", field: "force")
-        }
-        if plan.before.live >= plan.before.quorum { try await journal(change, plan, known, caller) }
-        switch await node.change({ .change($0, plan.steps) }).value() {
-        case .done: break
-        case .refused(let refusal): throw NodeError(refusal: refusal) { known.name($0) }
-        case .indefinite: throw .movedOn
-        }
-        try await waitForJointPhase()
-        outcome.finish()
-        return outcome
-    }
-
-    /// Ends the wait for all territories. The wait ends when this entry is applied, so it ends at the same point of the
-    /// log on every voter.
-    func goOn(
-        _ change: MemberChangeRequest, _ known: MembershipPlan.Knowledge, _ caller: Caller
-    ) async throws(NodeError) -> MemberChangeAnswer {
-        let group = known.group(known.membership.voters, learners: known.membership.learners)
-        let awaited = try overview.seats().filter(\.isAwaited)
-        guard !awaited.isEmpty else {
-            throw NodeError(
-                .conflict,
-                "The centre waits for no territory: all have sent again what the centre lost, or it lost nothing.")
-        }
-        let names = awaited.map { "\($0.name) of \($0.territory)" }.joined(separator: ", ")
-        let numbers =
-            awaited.contains(where: \.holdsNumbersBack)
-            ? "confirmed numbers that \(names) received may go to other records, and their records then get new ones"
-            : "lost documents that \(names) send in bundles get new confirmed numbers"
-        var outcome = MemberChangeAnswer(
-            before: group, after: group, isDone: false,
-            warning: numbers
-                + ". Blocks and destructions of personal data that only they know are missing until they connect")
-        if change.isDryRun { return outcome }
-        guard change.force == MemberChangeRequest.sentence else {
-            throw NodeError(
-                .refused, "Refused: \(outcome.warning).",
-                remedy: "To continue all the same, add --force-unsafe \"\(MemberChangeRequest.sentence)\".",
-                field: "force")
-        }
-        let entry = ControlEntry.member(
-            action: MemberAction.goesOn, number: UInt64(replica.number), name: peers.own.name, address: "",
-            officer: caller.officer)
-        guard case .recorded? = try await acts.commit([.control(entry)]).first else { throw .movedOn }
-        outcome.finish()
-        return outcome
-    }
-
-    /// Writes the change and the officer to the journal before the change is made.
-    private func journal(
-        _ change: MemberChangeRequest, _ plan: MembershipPlan, _ known: MembershipPlan.Knowledge, _ caller: Caller
-    ) async throws(NodeError) {
-        let acts = plan.steps.map { step in
-            OwnAct.control(
-                .member(
-                    action: change.verb.rawValue, number: step.id.number, name: known.name(step.id),
-                    address: peers.address(of: step.id) ?? "", officer: caller.officer))
-        }
-        for outcome in try await self.acts.commit(acts) {
-            guard case .recorded = outcome else { throw .movedOn }
-        }
-    }
-
-    /// Waits until the joint phase of a change has ended, but at most 5 seconds. The phase ends without help.
-    private func waitForJointPhase() async throws(NodeError) {
-        for _ in 0..<100 where node.published.membership?.isJoint ?? false {
-            do {
-                try await Task.sleep(for: .milliseconds(50))
-            } catch {
-                throw .movedOn
-            }
-        }
-    }
-
-    func transferLead(
-        to wanted: String?, isDryRun: Bool, caller: Caller
-    ) async throws(NodeError) -> TransferAnswer {
-        let known = try knowledge()
-        var target: ReplicaID?
-        if let wanted { target = try known.replica(wanted) }
-        // A slow voter ranks last, because it must apply its log before it can serve.
-        let followers = node.published.followers.map {
-            (id: $0.id, match: peers.lastState(of: $0.id)?.isSlow == true ? 0 : $0.match)
-        }
-        let successor = try known.successor(
-            target, leader: replica, followers: followers, obstacles: node.published.leadObstacles)
-        let group = known.group(known.membership.voters, learners: known.membership.learners)
-        var outcome = TransferAnswer(
-            leader: known.name(successor), before: known.name(replica), quorum: group.quorum,
-            tolerated: group.tolerated)
-        if isDryRun { return outcome }
-        try await journal(successor, known, caller)
-        let begun = ContinuousClock.now
-        outcome.leader = try await transfer(to: successor, known)
-        outcome.milliseconds = UInt64((ContinuousClock.now - begun) / .milliseconds(1))
-        outcome.isDone = true
-        return outcome
-    }
-
-    private func journal(
-        _ successor: ReplicaID, _ known: MembershipPlan.Knowledge, _ caller: Caller
-    ) async throws(NodeError) {
-        let entry = ControlEntry.member(
-            action: "transfer", number: successor.number, name: known.name(successor),
-            address: peers.address(of: successor) ?? "", officer: caller.officer)
-        _ = try await acts.commit([.control(entry)])
-    }
-
-    /// Transfers the lead and returns the name of the node that leads afterwards.
-    private func transfer(
-        to successor: ReplicaID, _ known: MembershipPlan.Knowledge
-    ) async throws(NodeError) -> String {
-        switch await node.change({ .transfer($0, to: successor) }).value() {
-        case .done: break
-        case .refused(let refusal): throw NodeError(refusal: refusal) { known.name($0) }
-        case .indefinite:
-            throw NodeError(
-                .timedOut, "No other node became leader in time. This node still leads.",
-                remedy: "`esep centre member list` shows which nodes are behind.")
-        }
-        for _ in 0..<400 {
-            if let leader = node.published.standing?.leader, leader != replica { return known.name(leader) }
-            do {
-                try await Task.sleep(for: .milliseconds(5))
-            } catch {
-                throw .movedOn
-            }
-        }
-        throw .noLeader
     }
 
     func checkCluster(node wanted: String?) async throws(NodeError) -> ClusterCheckAnswer {

@@ -54,10 +54,9 @@ extension ReportOperations {
             let marks = Language.allCases.map { ReportRunAnswer.unreadMark[$0] }
             report.note = ((note.isEmpty ? [] : [note]) + marks).joined(separator: ". ")
         }
-        // An act that starts a derivation can be committed, and not applied yet.
-        _ = try await acts.confirmedReadIndex(.cards)
-        try derivation.requireUnchanged()
-        try await decisions.decide([.reportPlaced(report)], act, caller)
+        try await derivation.committing { () async throws(NodeError) in
+            try await decisions.decide([.reportPlaced(report)], act, caller)
+        }
         // The report is filed, so its response must not be refused any more.
         question.whenComplete = false
         return try await runReport(question)

@@ -76,6 +76,10 @@ extension CentreService {
         try await approvals.requireSecondOfficer(for: call, role: role)
     }
 
+    func requireStillPermitted(_ call: ServiceCall, secondOfficer role: OfficerRole?) throws(NodeError) {
+        try approvals.requireStillPermitted(call, secondOfficer: role)
+    }
+
     func requireCurrentOfficers() throws(NodeError) { try acts.requireCurrentOfficers() }
 
     /// Signs a certificate for the network API of another node.

@@ -401,7 +401,8 @@ extension CentreService {
 
     var approvals: ApprovalOperations {
         ApprovalOperations(
-            law: law, decisions: decisions, officers: officerOperations, secrets: secrets, outcomes: approvalOutcomes,
+            law: law, decisions: decisions, officers: officerOperations, members: members, secrets: secrets,
+            outcomes: approvalOutcomes,
             concerned: { request throws(NodeError) in try self.personalData.answers.concerned(by: request) }
         ) { call throws(NodeError) in
             // The handler of a step would ask for a second officer again.

@@ -121,6 +121,8 @@ extension TerritoryService {
     /// Does nothing: only the centre stores requests for a second officer.
     func requireSecondOfficer(for call: ServiceCall, role: OfficerRole) async throws(NodeError) {}
 
+    func requireStillPermitted(_ call: ServiceCall, secondOfficer role: OfficerRole?) throws(NodeError) {}
+
     func requireCurrentOfficers() throws(NodeError) {}
 
     func asksLeader() async -> Bool { false }
