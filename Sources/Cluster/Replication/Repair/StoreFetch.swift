@@ -3,6 +3,7 @@ import Consensus
 package import Contract
 package import Logging
 package import NodeBase
+import Law
 import Roles
 import Storage
 import Synchronization

@@ -455,12 +455,15 @@ package final class DatabaseFile: Sendable {
     }
 }
 
-/// Runs `body` in one transaction. Any error undoes all of it.
+/// Runs `body` in one transaction. Any error undoes all of it. So does a damaged page whose error `body` has handled,
+/// because its changes can then rest on missing rows.
 func inTransaction<Result>(_ connection: Connection, _ body: (Connection) throws -> Result) throws -> Result {
     try connection.statement("BEGIN IMMEDIATE").run()
     defer { connection.endLeftReads() }
+    connection.metDamage = nil
     do {
         let result = try body(connection)
+        if let damage = connection.metDamage { throw damage }
         try connection.statement("COMMIT").run()
         return result
     } catch {
@@ -468,6 +471,7 @@ func inTransaction<Result>(_ connection: Connection, _ body: (Connection) throws
         if connection.isInTransaction {
             try? connection.execute("ROLLBACK")
         }
+        if let damage = connection.metDamage, (error as? StorageError)?.isIndefinite != true { throw damage }
         throw error
     }
 }

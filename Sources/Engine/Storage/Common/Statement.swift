@@ -9,6 +9,8 @@ package final class Connection {
     /// Prepared statements by their text.
     private var statements: [String: OpaquePointer] = [:]
     private var isOpen = true
+    /// First damaged page that this connection has met since its last transaction began.
+    var metDamage: StorageError?
 
     /// - Parameters:
     ///   - name: path or URI of the database.

@@ -40,7 +40,9 @@ extension Connection {
     func failure(_ code: Int32, message: String) -> StorageError {
         let detail = code == FileLayer.mismatch ? filter?.lastMismatch ?? "a checksum does not match" : message
         let error = StorageError(sqlite: code, message: detail, file: file)
-        if error.isPageDamage { filter?.note(detail) }
+        guard error.isPageDamage else { return error }
+        filter?.note(detail)
+        metDamage = metDamage ?? error
         return error
     }
 }
