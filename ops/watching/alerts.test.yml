@@ -133,8 +133,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
             exp_annotations:
-              summary: SQLite finds damage in the databases of a. No backup is made.
-              manual: Damage
+              summary: A database of a is damaged.
+              manual: Damaged files
       - alertname: EsepRehearsalFailed
         eval_time: 8m
         exp_alerts:

@@ -238,8 +238,16 @@ groups:
         expr: esep_database_damaged == 1
         labels: {severity: critical}
         annotations:
-          summary: "SQLite finds damage in the databases of {{ $labels.instance }}. No backup is made."
-          manual: Damage
+          summary: "A database of {{ $labels.instance }} is damaged."
+          manual: Damaged files
+
+      - alert: EsepNoPageScan
+        expr: time() - esep_page_scan_timestamp_seconds > 7 * 86400
+        for: 2d
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has not verified all its files in the last seven days."
+          manual: How damage is found
 
       - alert: EsepUnreadRecords
         expr: esep_unread_records > 0
