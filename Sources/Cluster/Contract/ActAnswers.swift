@@ -1,5 +1,5 @@
 /// Element of `GET /v1/senders`.
-package struct SenderAnswer: PlainAnswer, DescribedValue {
+package struct SenderAnswer: PlainAnswer, DescribedValue, RepeatableAnswer {
     package static let schema = Schema("Sender", Self.self)
 
     /// Values of `review`.
@@ -39,6 +39,7 @@ package struct SenderAnswer: PlainAnswer, DescribedValue {
     /// Submitted cards of a sender under review, and those that are held because of the sender. Only the centre counts.
     @OptionalMember package var cards: UInt64? = nil
     @OptionalMember package var heldCards: UInt64? = nil
+    @OptionalMember package var isRepeat: Bool = false
     /// Number, date and basis of the order; empty for an unregistered sender.
     package var act: String
     package var date: String
@@ -89,7 +90,7 @@ package struct MissingAnswer: PlainAnswer, DescribedValue {
 }
 
 /// Element of `GET /v1/editions`.
-package struct EditionAnswer: PlainAnswer, DescribedValue {
+package struct EditionAnswer: PlainAnswer, DescribedValue, RepeatableAnswer {
     package static let schema = Schema("Edition", Self.self)
 
     package var from: String
@@ -101,6 +102,7 @@ package struct EditionAnswer: PlainAnswer, DescribedValue {
     /// Texts that the nation changed in those of an earlier release: `rules.json V303`. All others follow the present
     /// release.
     @OptionalMember package var changed: [String]
+    @OptionalMember package var isRepeat: Bool = false
 
     package init(from: String, kinds: UInt64, rules: UInt64, act: String?, date: String?, changed: [String] = []) {
         self.changed = changed

@@ -39,7 +39,7 @@ package struct BodyChangeRequest: PlainRequest, DescribedValue {
 }
 
 /// Result of the act, or of its dry run.
-package struct BodyAnswer: PlainAnswer, DescribedValue {
+package struct BodyAnswer: PlainAnswer, DescribedValue, RepeatableAnswer {
     package static let schema = Schema("BodyChange", Self.self)
 
     package struct Node: PlainAnswer {
@@ -69,6 +69,7 @@ package struct BodyAnswer: PlainAnswer, DescribedValue {
     package var token: String?
     /// Nodes that must still acknowledge the closure. National results name their office as a gap until then.
     @OptionalMember package var awaited: [String] = []
+    @OptionalMember package var isRepeat: Bool = false
 
     package init(
         territory: String, isDone: Bool, closes: [Node], records: UInt64, warning: String, token: String?

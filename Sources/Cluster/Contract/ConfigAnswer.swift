@@ -1,7 +1,7 @@
 package import Law
 
 /// `GET /v1/config`: the cluster's settings.
-package struct ConfigAnswer: PlainAnswer, DescribedValue {
+package struct ConfigAnswer: PlainAnswer, DescribedValue, RepeatableAnswer {
     package static let schema = Schema("Config", Self.self)
 
     /// True if documents of unregistered senders are accepted.
@@ -18,6 +18,7 @@ package struct ConfigAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var isInSetup: Bool = false
     /// True if this request has ended the setup.
     @OptionalMember package var endsSetup: Bool = false
+    @OptionalMember package var isRepeat: Bool = false
 
     package init(takesUnregisteredSenders: Bool, answersLooksWithoutBasis: Bool, requiresOfficers: Bool = false) {
         self.takesUnregisteredSenders = takesUnregisteredSenders
@@ -35,6 +36,7 @@ package struct ConfigRequest: PlainRequest, DescribedValue {
     @OptionalMember package var requiresOfficers: Bool?
     @OptionalMember package var requiresLoadApproval: Bool?
     @OptionalMember package var requiresArticlePrefix: Bool?
+    @OptionalMember package var isDryRun: Bool = false
     package var act: ActFields
 
     package init(

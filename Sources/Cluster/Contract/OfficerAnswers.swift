@@ -116,7 +116,7 @@ package struct OfficerChangeRequest: PlainRequest, DescribedValue {
 }
 
 /// Answer to a change of an officer. It shows secrets that no node shows again.
-package struct OfficerSecretsAnswer: PlainAnswer, DescribedValue {
+package struct OfficerSecretsAnswer: PlainAnswer, DescribedValue, RepeatableAnswer {
     package static let schema = Schema("OfficerSecrets", Self.self)
 
     package var officer: OfficerAnswer
@@ -128,6 +128,7 @@ package struct OfficerSecretsAnswer: PlainAnswer, DescribedValue {
     package var token: String?
     /// True if this request has ended the cluster's setup.
     @OptionalMember package var endsSetup: Bool = false
+    @OptionalMember package var isRepeat: Bool = false
 
     package init(
         officer: OfficerAnswer, password: String? = nil, firstHalfWith: String? = nil, oneTimeSecret: String? = nil,

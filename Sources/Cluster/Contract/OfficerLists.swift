@@ -60,12 +60,13 @@ package struct OfficerListRequest: PlainRequest, DescribedValue {
 }
 
 /// Answer to a list of officers, in the order of the request.
-package struct OfficerListAnswer: PlainAnswer, DescribedValue {
+package struct OfficerListAnswer: PlainAnswer, DescribedValue, RepeatableAnswer {
     package static let schema = Schema("OfficerList", Self.self)
 
     package var officers: [OfficerSecretsAnswer]
     /// True if this request has ended the cluster's setup.
     @OptionalMember package var endsSetup: Bool = false
+    @OptionalMember package var isRepeat: Bool = false
 
     package init(officers: [OfficerSecretsAnswer]) { self.officers = officers }
 }

@@ -63,7 +63,7 @@ package struct SessionAnswer: PlainAnswer, DescribedValue {
 }
 
 /// Element of `GET /v1/approvals`: a request that needs a second officer.
-package struct ApprovalAnswer: PlainAnswer, DescribedValue {
+package struct ApprovalAnswer: PlainAnswer, DescribedValue, RepeatableAnswer {
     package static let schema = Schema("Approval", Self.self)
 
     package var number: UInt64
@@ -82,6 +82,7 @@ package struct ApprovalAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var description: [Block] = []
     /// Reason why a waiting request cannot be described now.
     @OptionalMember package var descriptionProblem: String? = nil
+    @OptionalMember package var isRepeat: Bool = false
 
     /// Paragraph or table of a description.
     package struct Block: PlainAnswer {

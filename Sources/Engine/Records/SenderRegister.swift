@@ -66,6 +66,9 @@ package struct SenderRegister: Hashable, Sendable {
 
     package func sender(_ code: String) -> Sender? { senders[code] }
 
+    /// True if an order has withdrawn the registration, and no later order has renewed it.
+    package func isWithdrawn(_ code: String) -> Bool { senders[code] == nil && withdrawn.contains(code) }
+
     /// Returns the registered code from which an unregistered one differs only by case, punctuation or look-alike
     /// letters; nil if there is none.
     package func twin(of code: String) -> String? {
@@ -87,7 +90,7 @@ package struct SenderRegister: Hashable, Sendable {
 
     /// Returns the letters and digits of a code in upper case, and in Latin where they look the same. O counts as 0,
     /// and I and L as 1.
-    private static func key(of code: String) -> String {
+    package static func key(of code: String) -> String {
         var key = ""
         for scalar in code.uppercased().unicodeScalars {
             let properties = scalar.properties

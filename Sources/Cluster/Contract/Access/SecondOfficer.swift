@@ -3,9 +3,13 @@ package enum SecondOfficer {
     /// Returns true if this request is carried out only after a second officer of the same role has agreed. An invalid
     /// request needs no consent, because it is refused anyway.
     package static func isNeeded(for operation: Operation, _ body: [UInt8]) -> Bool {
+        !operation.isDryRun(body) && isNeededWithoutDryRun(for: operation, body)
+    }
+
+    /// Returns the same for the real request. Its dry run must fail if nobody could agree.
+    package static func isNeededWithoutDryRun(for operation: Operation, _ body: [UInt8]) -> Bool {
         guard let fields = try? JSONFields(JSONReader.read(body)) else { return false }
         func text(_ name: String) -> String { (try? fields.optionalText(name)) ?? "" }
-        if (try? fields.optionalFlag("dry_run")) == true { return false }
         return switch operation {
         // A node of the centre holds all keys, and a new node of a territory can replace the present one. The centre
         // exempts territories without a node.

@@ -50,7 +50,7 @@ package struct ResourceDisconnectRequest: PlainRequest, DescribedValue {
     package init(act: ActFields) { self.act = act }
 }
 
-package struct ResourcesAnswer: PlainAnswer, DescribedValue {
+package struct ResourcesAnswer: PlainAnswer, DescribedValue, RepeatableAnswer {
     package static let schema = Schema("Resources", Self.self)
 
     package struct Resource: PlainAnswer {
@@ -70,6 +70,7 @@ package struct ResourcesAnswer: PlainAnswer, DescribedValue {
     package var resources: [Resource]
     /// CA of the centre's client certificates, in PEM.
     package var clientAuthority: String
+    @OptionalMember package var isRepeat: Bool = false
 
     package init(resources: [Resource], clientAuthority: String) {
         (self.resources, self.clientAuthority) = (resources, clientAuthority)

@@ -26,6 +26,16 @@ package struct Operation: Sendable {
 
     package func has(_ trait: OperationRow.Trait) -> Bool { row.traits.contains(trait) }
 
+    /// True if the request has the member `dry_run`, with which it is checked in full and changes nothing.
+    package var hasDryRun: Bool {
+        guard case .one(let type)? = row.request else { return false }
+        return type.schema.shape.json["properties"]?["dry_run"] != nil
+    }
+
+    package func isDryRun(_ body: [UInt8]) -> Bool {
+        hasDryRun && (try? JSONReader.read(body))?["dry_run"] == .bool(true)
+    }
+
     /// Header field that marks an answer which can lack records. Lists and files have no place for a member.
     package static let incompleteField = "Esep-Incomplete"
     /// Value of that field at a territory's node that still lacks records of its territory.
