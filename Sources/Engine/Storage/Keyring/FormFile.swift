@@ -120,7 +120,7 @@ package final class FormFile: Sendable {
         do throws(SealingError) {
             sealed = try key.wrap(form, name: Self.name(number), nonce: nonce)
         } catch {
-            throw .failed(file: file.path, code: 0, message: "a form cannot be encrypted: \(error)")
+            throw .failed(file: path, code: 0, message: "a form cannot be encrypted: \(error)")
         }
         try replacingDamage { file throws(StorageError) in
             try file.transaction { connection in

@@ -27,7 +27,7 @@ package struct KeyringRepair: Sendable {
 
     // MARK: Mark
 
-    /// Records that a running node has met damage. The next start may not find it again: SQLite silently drops the
+    /// Records that a running node has met damage. The next start may not find it again: SQLite can silently drop the
     /// transactions from a damaged frame of its write-ahead log on.
     package static func mark(_ keyring: String) throws(StorageError) {
         try SmallFile.replace(path(beside: keyring, "damaged"), with: [])
@@ -49,8 +49,10 @@ package struct KeyringRepair: Sendable {
             let old = try Keyring(path: path, epoch: epoch, owner: owner, isReadOnly: true, draw: draw)
             defer { try? old.close() }
             found = try old.salvage()
+            // A read-only file silently lacks the transactions behind a damaged frame.
+            try LeftWAL.check(database: path)
         } catch .damaged(_, let what) {
-            found.damage = what
+            (found.damage, found.isComplete) = (what, false)
         }
         let held = Set(found.rows.secrets.map(\.name))
         let lost = (try KeyringSpare(keyring: path).read(epoch) ?? []).filter { !held.contains($0.name) }

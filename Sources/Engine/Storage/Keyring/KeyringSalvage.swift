@@ -60,6 +60,12 @@ extension DatabaseFile {
     /// Verifies every page at once. Meant for small files.
     func checkAllPages() throws(StorageError) {
         var next: Int? = 1
-        while let first = next { next = try checkPages(from: first, count: 1_024) }
+        // A reader can delay the verdict on a page.
+        var repeats = 0
+        while let first = next {
+            next = try checkPages(from: first, count: 1_024)
+            if next == first { repeats += 1 }
+            guard repeats < 100 else { throw .locked(file: path) }
+        }
     }
 }
