@@ -45,6 +45,7 @@ final class CentreService: SignalledNode {
     let copies: (sender: SnapshotSender, receiver: SnapshotReceiver)
     let restart: CentreRestart
     private let damage: StoreDamageWatch
+    private let fileRepair: FileRepair
     let lead: GroupLeadership
     /// Comparison of the members' derived tables.
     let states = DivergenceWatch()
@@ -80,6 +81,7 @@ final class CentreService: SignalledNode {
     ) throws(NodeError) {
         self.files = files
         self.damage = damage
+        fileRepair = FileRepair(files, logger: logger)
         self.logger = logger
         let configuration = files.configuration
         nodeReports = KnownReports(files.directory)
@@ -189,7 +191,7 @@ final class CentreService: SignalledNode {
 
     /// Returns true if the next start can repair the cause of a failure.
     private func restartsAfterFailure() -> Bool {
-        let isOrdered = (try? damage.orderRepair()) ?? false
+        let isOrdered = fileRepair.orderRestart(index: store.index) || (try? damage.orderRepair()) == true
         return isOrdered && stopping.allowsRestart && outside.end == nil
     }
 
@@ -213,6 +215,7 @@ final class CentreService: SignalledNode {
                 group.addTask { await self.storedOutage.watch(self.store, self.node) }
                 group.addTask { await self.jumps.watch(self.logger) { self.restart.reopen() } }
                 group.addTask { try await self.damage.run(self.node, self.restart) }
+                group.addTask { try await self.fileRepair.watchKeyring() }
                 group.addTask { try await self.stopping.wait() }
                 // Every end must close the listener, because the task that watches the listener waits for that.
                 let end = await group.nextResult()

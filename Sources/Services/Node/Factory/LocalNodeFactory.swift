@@ -86,7 +86,7 @@ package struct LocalNodeFactory: Sendable {
                 logger.error("\(folder) is open to other users of this machine: run chmod 700 on it")
             }
         }
-        var files = try OpenedFiles.open(options)
+        var files = try await KeyringRecovery.open(options, logger: logger)
         if files.configuration.role == .territory, options.httpNames?.isEmpty == false || options.httpAuthority != nil {
             throw .namesNeedAuthority
         }
@@ -101,6 +101,20 @@ package struct LocalNodeFactory: Sendable {
         if let warning = SQLiteRelease.warning { logger.debug("\(warning)") }
         if FileSystem(of: files.directory.root.path).copiesOnWrite { logger.warning("\(Self.copyOnWriteWarning)") }
         let catalogue = try Self.catalogue()
+        let hadIndex = SmallFile.exists(files.directory.index)
+        do throws(NodeError) {
+            return try makeNode(&files, options, catalogue)
+        } catch {
+            // The start has met damage in the search index, and has deleted the file.
+            guard error.code == .damaged, hadIndex, !SmallFile.exists(files.directory.index) else { throw error }
+            logger.error("\(error.sentence.text)")
+            return try makeNode(&files, options, catalogue)
+        }
+    }
+
+    private func makeNode(
+        _ files: inout OpenedFiles, _ options: OpenOptions, _ catalogue: Catalogue
+    ) throws(NodeError) -> any RunningNode {
         switch files.configuration.role {
         case .territory:
             return try TerritoryService(

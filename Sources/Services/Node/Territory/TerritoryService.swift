@@ -44,12 +44,14 @@ final class TerritoryService: SignalledNode, DocumentService {
     let stopping = StopSignal()
     private let reseating: TerritoryReseating
     private let indexing: TerritoryIndexing
+    private let fileRepair: FileRepair
     let backups: Backups
     let scan: PageScan
 
     init(_ files: OpenedFiles, catalogue: Catalogue, peer: String?, copies: Int, logger: Logger) throws(NodeError) {
         self.files = files
         self.logger = logger
+        fileRepair = FileRepair(files, logger: logger)
         let configuration = files.configuration
         let own = try OwnCertificate(files, logger: logger)
         self.own = own
@@ -106,6 +108,12 @@ final class TerritoryService: SignalledNode, DocumentService {
         do {
             try await serve()
         } catch let failure as StopSignal.Fatal {
+            if stopping.allowsRestart, fileRepair.orderRestart(index: node.index) {
+                // The files stay open, as after a crash. Waiting callers get their answers first.
+                node.lines.closeAll(reason: "the node restarts")
+                await node.finish()
+                return node.partnerConnections.closeAll(reason: "the node restarts")
+            }
             let remedy = DamageRemedy(files.directory, files.configuration).text(after: failure.description)
             throw StopSignal.Fatal(description: failure.description + (remedy.map { " " + $0 } ?? ""))
         }
@@ -203,8 +211,8 @@ final class TerritoryService: SignalledNode, DocumentService {
 
     func settled() async { await node.settled.reached() }
 
-    /// True if all files must be opened again, after a new seat or after a restore is complete.
-    var wantsRestart: Bool { reseating.wantsRestart && stopping.allowsRestart }
+    /// True if all files must be opened again, after a new seat, a complete restore, or damage of the index.
+    var wantsRestart: Bool { (reseating.wantsRestart || fileRepair.wantsRestart) && stopping.allowsRestart }
 
     var identity: NodeIdentity { NodeIdentity(files.configuration, files.directory, own) }
 
