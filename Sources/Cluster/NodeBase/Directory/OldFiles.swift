@@ -1,4 +1,5 @@
 import Contract
+import Foundation
 package import Storage
 import Synchronization
 

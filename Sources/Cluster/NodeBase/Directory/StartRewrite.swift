@@ -1,5 +1,6 @@
 import CentreState
 import Contract
+import Foundation
 package import Logging
 import Storage
 import TerritoryShard
