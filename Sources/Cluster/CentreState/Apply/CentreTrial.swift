@@ -5,15 +5,28 @@ package import Storage
 import Wire
 
 extension CentreStore {
+    /// Result of acts that were applied and undone.
+    package enum Trial: Sendable {
+        /// Outcomes of the acts that need a trial. An act that the law refuses can be applied: its entry records the
+        /// attempt.
+        case applied([OwnOutcome])
+        case failed(reason: String)
+    }
+
+    /// Returns the reason why the acts cannot be applied; nil if they can.
+    package func failure(of acts: [OwnAct], wallMilliseconds: UInt64) throws(StorageError) -> String? {
+        guard case .failed(let reason) = try trial(of: acts, wallMilliseconds: wallMilliseconds) else { return nil }
+        return reason
+    }
+
     /// Applies acts of the centre in a transaction that is undone. An act that fails after its commit would stop every
     /// voter, so the leader calls this before it proposes the acts.
     ///
-    /// - Returns: the reason why the acts cannot be applied; nil if they can. An act that the law refuses can be
-    ///   applied: its entry records the attempt.
     /// - Throws: a failure of this node, such as a full disk or an incomplete index.
-    package func failure(of acts: [OwnAct], wallMilliseconds: UInt64) throws(StorageError) -> String? {
+    package func trial(of acts: [OwnAct], wallMilliseconds: UInt64) throws(StorageError) -> Trial {
         let bodies = acts.compactMap(\.triedBody)
-        if bodies.isEmpty { return nil }
+        if bodies.isEmpty { return .applied([]) }
+        var outcomes: [OwnOutcome] = []
         do throws(StorageError) {
             try undoing { work in
                 var stamp = work.stamp
@@ -23,15 +36,17 @@ extension CentreStore {
                 }
                 let mark = LogPosition(index: try Self.applied(work.connection).next, term: 0)
                 let batch = PreparedBatch(leaderMilliseconds: wallMilliseconds, content: .own(entries))
-                _ = try work.perform([.proposal(mark, batch)])
+                let applied = try work.perform([.proposal(mark, batch)])
+                if case .own(let own)? = applied.entries.first?.result { outcomes = own }
             }
         } catch .cannotApply(_, _, let reason) {
-            return reason
+            return .failed(reason: reason)
         } catch .outdated {
             // `OwnActBatcher` refuses an entry that the voters cannot decode, and names the field.
-            return nil
+            let reason = "a value is too long or malformed"
+            return .applied(bodies.map { _ in .refused(code: OwnOutcome.unreadable, reason: reason) })
         }
-        return nil
+        return .applied(outcomes)
     }
 
     /// Applies the entries of the next transaction to a store that is opened read-only, so its files stay unchanged.

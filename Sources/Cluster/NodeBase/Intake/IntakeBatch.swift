@@ -146,7 +146,7 @@ package struct IntakeBatch {
             switch line {
             case .decided(let outcome): outcomes.append(outcome)
             case .submitted(let kind, let warnings):
-                guard let outcome = stored.next() else { throw .stopping }
+                guard let outcome = stored.next() else { throw .stoppedWithDocument }
                 switch outcome {
                 case .registered(let at, let number):
                     let number = store.provisional(kind: kind, number: number, by: at.author)

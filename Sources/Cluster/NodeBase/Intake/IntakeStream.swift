@@ -404,8 +404,8 @@ package actor IntakeStream: Intake {
 }
 
 extension NodeError {
-    /// Error if the node stopped before the turn that would have answered.
-    package static let stopping = NodeError(
+    /// Error if the node stopped before the turn that would have answered a document.
+    package static let stoppedWithDocument = NodeError(
         .stopping, "The node stopped. The document may or may not be stored.",
         remedy: "Submit the document again when the node runs. A stored document keeps its number.", isDefinite: false)
 

@@ -9,6 +9,7 @@ package struct Handlers: Sendable {
     package typealias Handler = @Sendable (ServiceCall) async throws(NodeError) -> Answer
 
     private var all: [Contract.Operation: Handler] = [:]
+    package var repeats = RepeatedRequests()
 
     package init() {}
 
@@ -23,7 +24,23 @@ package struct Handlers: Sendable {
     /// Answers a call. A node of the centre has a handler for every operation. A territory lacks those of the centre.
     package func answer(_ call: ServiceCall) async throws(NodeError) -> Answer {
         guard let handler = all[call.operation] else { throw .centreOnly }
+        if let present = try await repeats.answer(call) { return present }
         return try await handler(call)
+    }
+
+    /// Gives all handlers the known spelling of the query parameter `territory`. Call this after they were added.
+    package mutating func spellTerritoryFilters(
+        by spelling: @escaping @Sendable (String, Contract.Operation) throws(NodeError) -> String
+    ) {
+        for (operation, handler) in all where operation.row.query.contains(where: { $0.name == "territory" }) {
+            all[operation] = { call throws(NodeError) in
+                var call = call
+                if let code = call.query["territory"], !code.isEmpty {
+                    call.query["territory"] = try spelling(code, call.operation)
+                }
+                return try await handler(call)
+            }
+        }
     }
 }
 

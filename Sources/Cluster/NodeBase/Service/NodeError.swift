@@ -89,6 +89,15 @@ extension NodeError {
         .noLeader, "The centre has no leader now.",
         remedy: "Try again in a moment. `esep cluster status` shows which nodes are connected.")
 
+    /// Error if the node stopped before the turn that would have answered.
+    package static let stopping = NodeError(
+        .stopping, "The node stopped. The request may or may not have been carried out.",
+        remedy: "Repeat the command when the node runs.", isDefinite: false)
+
+    package static let diskFull = NodeError(
+        .readOnly, "The disk is full. Nothing was done.",
+        remedy: "Free some space, then repeat the command. The node needs no restart.")
+
     package static let noLine = NodeError(
         .noLine, "There is no connection to the centre, and only the centre can answer this query.",
         remedy: "Repeat the query when the connection is back. The node's operator sees the state of the connection.",

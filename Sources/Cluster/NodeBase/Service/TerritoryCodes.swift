@@ -1,9 +1,11 @@
 import Contract
 import Law
+import Records
+import Transport
 
-/// Codes of territories for which a join token can be issued, or an officer added.
+/// Known codes of territories. Every request that names a territory has its code checked and spelled here.
 package struct TerritoryCodes {
-    /// Territories with a node that is not closed.
+    /// Territories that a node has joined.
     package var seated: Set<String>
     /// Open bodies that were added by an act.
     package var added: Set<String>
@@ -19,22 +21,55 @@ package struct TerritoryCodes {
         self.regions = regions
     }
 
-    /// Returns the known spelling of a code, ignoring case. A body keeps the spelling under which its first node
-    /// joined. Throws for a closed or unknown body.
-    package func spelling(of code: String) throws(NodeError) -> String {
-        if let act = closed[code] {
-            throw NodeError(
-                .refused, "\(code) was closed by \(act). Nothing was changed.",
-                remedy: "Give the code of a body that is open: `esep territory list`.", field: "territory")
-        }
-        if seated.contains(code) || added.contains(code) { return code }
-        let known = seated.union(added).union(regions).subtracting(closed.keys)
+    /// Returns the known spelling of a code, ignoring case, spaces, punctuation and look-alike letters. A body keeps
+    /// the spelling under which its first node joined. Returns nil for an unknown or ambiguous code.
+    package func known(_ code: String) -> String? {
+        if closed[code] != nil || seated.contains(code) || added.contains(code) { return code }
         func isSame(_ other: String) -> Bool { other.lowercased() == code.lowercased() }
-        if let spelled = seated.sorted().first(where: isSame) ?? known.sorted().first(where: isSame) { return spelled }
+        if let spelled = seated.subtracting(closed.keys).sorted().first(where: isSame) { return spelled }
+        if regions.contains(code) { return code }
+        let key = SenderRegister.key(of: code)
+        let alike = open.union(closed.keys).filter { SenderRegister.key(of: $0) == key }
+        guard alike.count > 1 else { return alike.first }
+        // Spellings that differ only by case name one body.
+        guard Set(alike.map { $0.lowercased() }).count == 1 else { return alike.sorted().first(where: isSame) }
+        let usable = alike.intersection(open)
+        return usable.intersection(seated).min() ?? usable.min() ?? alike.min()
+    }
+
+    private var open: Set<String> { seated.union(added).union(regions).subtracting(closed.keys) }
+
+    /// Returns the known spelling of a code. Throws for a closed or unknown body.
+    package func spelling(of code: String, field: String = "territory") throws(NodeError) -> String {
+        let spelled = try spelling(ofOpenOrClosed: code, field: field)
+        guard let act = closed[spelled] else { return spelled }
+        throw NodeError(
+            .refused, "\(spelled) was closed by \(act). Nothing was changed.",
+            remedy: "Give the code of a body that is open: `esep territory list`.", field: field)
+    }
+
+    /// Returns the code under which a body is added. A look-alike of a known code never becomes a second body.
+    package func spelling(ofNew code: String) throws(NodeError) -> String {
+        if known(code) != nil { return try spelling(of: code) }
+        let key = SenderRegister.key(of: code)
+        let isTaken = (open.union(closed.keys) + Self.reserved).contains { SenderRegister.key(of: $0) == key }
+        let isWellFormed = PeerName(cluster: [], role: .territory, place: code, name: "node").isWellFormed
+        guard isTaken || key.isEmpty || !isWellFormed else { return code }
+        throw NodeError(
+            .invalid, "\(code) is not a territory's code.",
+            remedy: "Give ISO 3166-2 (KZ-75), or the code of an equated body in ASCII letters.", field: "territory")
+    }
+
+    /// Codes of the whole country and of the centre. Filters accept them, and no body can have them.
+    package static let reserved = ["KZ", AuthorName.centre.place]
+
+    /// Returns the known spelling of a code. Throws for an unknown body.
+    package func spelling(ofOpenOrClosed code: String, field: String = "territory") throws(NodeError) -> String {
+        if let spelled = known(code) { return spelled }
         let nearest: Sentence =
-            NearestName.find(for: code, among: known).map { " The nearest code is \($0)." } ?? ""
+            NearestName.find(for: code, among: open).map { " The nearest code is \($0)." } ?? ""
         throw NodeError(
             .invalid, "No territory \(code) is known. Nothing was changed." + nearest,
-            remedy: "Correct the code. For a new body, run `esep territory add` first.", field: "territory")
+            remedy: "Correct the code. For a new body, run `esep territory add` first.", field: field)
     }
 }

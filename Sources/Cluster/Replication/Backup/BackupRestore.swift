@@ -162,6 +162,32 @@ package struct BackupRestore {
     /// The operator's secret in the backup of the keys.
     package var secret: [UInt8]? { keys.files.first { $0.0 == KeysFile.secretName }?.1 }
 
+    /// Returns the next step if this backup was restored to the directory, and the node has not accepted data since.
+    package func stepAfterEarlierRun(to path: String, secretFile: String?) throws(NodeError) -> String? {
+        let (directory, saved) = (NodeDirectory(path), backup.content.configuration)
+        guard let own = try? NodeConfiguration.load(directory), own.secretFile == secretFile,
+            (own.cluster, own.author, own.name) == (saved.cluster, saved.author, saved.name),
+            try CentreDirectoryTrust(directory: directory, configuration: own).isRestored(),
+            let noted = LastBackup.load(directory).keys,
+            noted.opens == backup.head.moment, noted.moment == keys.file.head.moment
+        else { return nil }
+        return next(directory, own)
+    }
+
+    /// Makes the checks of `run`, except SQLite's check of the restored file. Changes nothing.
+    package func check(to path: String, secretFile: String?, progress: (UInt64, UInt64) -> Void) throws(NodeError) {
+        let directory = NodeDirectory(path)
+        try Self.requireFree(directory, newSecretFile(secretFile, directory))
+        try checkSpace(directory)
+        try backup.read(.store) { _, done throws(NodeError) in progress(done, backup.head.bytes) }
+    }
+
+    /// The secret usually survives the loss of the directory. Its file then serves, and outlives a failed restore.
+    private func newSecretFile(_ file: String?, _ directory: NodeDirectory) -> String? {
+        guard let file, secret == nil || (try? directory.read(file)) != secret else { return nil }
+        return file
+    }
+
     /// Writes the directory of the node.
     ///
     /// - Parameters:
@@ -174,9 +200,7 @@ package struct BackupRestore {
         progress: (UInt64, UInt64) -> Void = { _, _ in }
     ) throws(NodeError) -> String {
         let directory = NodeDirectory(path)
-        // The secret usually survives the loss of the directory. Its file then serves, and outlives a failed restore.
-        let hasSecret = secretFile.map { secret != nil && (try? directory.read($0)) == secret } ?? false
-        let newSecretFile = hasSecret ? nil : secretFile
+        let newSecretFile = self.newSecretFile(secretFile, directory)
         try Self.prepare(directory, newSecretFile)
         do throws(NodeError) {
             try checkSpace(directory)
@@ -212,17 +236,25 @@ package struct BackupRestore {
         directory.root.appendingPathComponent("restoring").path
     }
 
-    /// Creates the directory, or clears one in which a restore was interrupted.
-    private static func prepare(_ directory: NodeDirectory, _ secretFile: String?) throws(NodeError) {
+    /// Returns the path, or its nearest ancestor that exists.
+    private static func existingPart(of directory: NodeDirectory) -> String {
+        var place = directory.root
+        for _ in place.pathComponents where !FileManager.default.fileExists(atPath: place.path) {
+            place.deleteLastPathComponent()
+        }
+        return place.path
+    }
+
+    /// Throws unless the directory is new, is empty, or holds an interrupted restore.
+    private static func requireFree(_ directory: NodeDirectory, _ secretFile: String?) throws(NodeError) {
         let path = directory.root.path
         guard !directory.isInitialised else {
             throw NodeError(
                 .conflict, "\(path) already contains a node. Nothing was changed.",
                 remedy: "Give another directory.", field: "data")
         }
-        if SmallFile.exists(mark(directory)) { clear(directory) }
         let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
-        if let other = names.first(where: { $0 != "lost+found" }) {
+        if !SmallFile.exists(mark(directory)), let other = names.first(where: { $0 != "lost+found" }) {
             throw NodeError(
                 .conflict, "\(path) holds something else: \(other). Nothing was changed.",
                 remedy: "Give a new or an empty directory.", field: "data")
@@ -232,13 +264,23 @@ package struct BackupRestore {
                 .conflict, "\(secretFile) exists. Nothing was changed.", remedy: "Give a new file.",
                 field: "secret-file")
         }
-        do {
-            try directory.create()
-        } catch {
-            throw NodeError(
-                .refused, "\(path) cannot be created or written: \(error.localizedDescription).",
-                remedy: "Give a directory that this user can write.", field: "data")
+        // The separator at the end makes the check fail for a file.
+        if access(existingPart(of: directory) + "/", W_OK) != 0 {
+            throw uncreatable(path, String(cString: strerror(errno)))
         }
+    }
+
+    /// Creates the directory, or clears one in which a restore was interrupted.
+    private static func prepare(_ directory: NodeDirectory, _ secretFile: String?) throws(NodeError) {
+        try requireFree(directory, secretFile)
+        if SmallFile.exists(mark(directory)) { clear(directory) }
+        do { try directory.create() } catch { throw uncreatable(directory.root.path, error.localizedDescription) }
+    }
+
+    private static func uncreatable(_ path: String, _ reason: String) -> NodeError {
+        NodeError(
+            .refused, "\(path) cannot be created or written: \(reason).",
+            remedy: "Give a directory that this user can write.", field: "data")
     }
 
     /// Deletes everything that a restore has written.
@@ -251,7 +293,7 @@ package struct BackupRestore {
 
     private func checkSpace(_ directory: NodeDirectory) throws(NodeError) {
         let needed = backup.head.bytes + (backup.head.index?.bytes ?? 0) + DiskSpace.needed
-        guard let free = DiskSpace.free(at: directory.root.path), free < needed else { return }
+        guard let free = DiskSpace.free(at: Self.existingPart(of: directory)), free < needed else { return }
         throw NodeError(
             .readOnly,
             "The store needs \(needed >> 20) MiB on the disk of \(directory.root.path), and \(free >> 20) MiB are "

@@ -95,7 +95,8 @@ extension BundleImports {
                 .invalid, "territory is missing.", remedy: "Give the territory that the receipt is for.",
                 field: "territory")
         }
-        let seats = try NodeError.translated(store.seats()).filter { $0.territory == territory }
+        let code = try TerritoryCodes(store, law).spelling(ofOpenOrClosed: territory)
+        let seats = try NodeError.translated(store.seats()).filter { $0.territory == code }
         var exports: [(time: UInt64, author: UInt32)] = []
         for author in seats.filter(\.isInUse).map(\.author.number) {
             if let reply = try await desk.reply(to: author) { exports.append((reply.wallMilliseconds, author)) }

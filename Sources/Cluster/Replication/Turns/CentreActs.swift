@@ -39,19 +39,32 @@ package struct CentreActs: Sendable {
     package func commit(_ acts: [OwnAct]) async throws(NodeError) -> [OwnOutcome] {
         let outcomes =
             acts.contains(where: \.needsTrial) ? try await commitAfterTrial(acts) : await node.act(acts).value()
-        guard outcomes.count == acts.count else { throw .stopping }
-        if case .refused(OwnOutcome.diskFull, _)? = outcomes.first { throw NodeError(Unavailability.diskFull) }
+        let hasDocument = acts.contains { if case .document = $0 { true } else { false } }
+        guard outcomes.count == acts.count else { throw hasDocument ? .stoppedWithDocument : .stopping }
+        if case .refused(OwnOutcome.diskFull, _)? = outcomes.first {
+            throw hasDocument ? NodeError(Unavailability.diskFull) : .diskFull
+        }
         if case .refused(OwnOutcome.draining, _)? = outcomes.first { throw .draining }
         return outcomes
     }
 
-    private func commitAfterTrial(_ acts: [OwnAct]) async throws(NodeError) -> [OwnOutcome] {
-        // A dry run proves something only on a store that has the entries of all earlier leaders.
+    /// Returns the outcomes that `commit` would return now for administrative operations. Changes nothing.
+    package func dryRun(_ acts: [OwnAct]) async throws(NodeError) -> [OwnOutcome] {
+        guard try await isReadyForTrial() else { throw .noLeader }
+        if node.published.isDraining { throw .draining }
+        return try await node.trials.outcomes(of: acts)
+    }
+
+    /// A dry run proves something only on a store that has the entries of all earlier leaders.
+    private func isReadyForTrial() async throws(NodeError) -> Bool {
         let published = node.published
-        if published.isWaitingForSpace { throw NodeError(Unavailability.diskFull) }
-        if published.openTerm == nil, await node.readable(.cards) == nil {
-            return acts.map { _ in .notLeading }
-        }
+        if published.isWaitingForSpace { throw .diskFull }
+        if published.openTerm != nil { return true }
+        return await node.readable(.cards) != nil
+    }
+
+    private func commitAfterTrial(_ acts: [OwnAct]) async throws(NodeError) -> [OwnOutcome] {
+        guard try await isReadyForTrial() else { return acts.map { _ in .notLeading } }
         // An access entry records something that has happened, so no later change can make it wrong.
         let isConditional = acts.contains { if case .control = $0 { true } else { false } }
         return try await node.trials.commitIfApplicable(acts) { () async throws(NodeError) -> [OwnOutcome] in
@@ -200,7 +213,7 @@ package struct CentreActs: Sendable {
     private func commit(access entries: [AccessEntry]) async throws(NodeError) {
         guard let refusal = await node.look(entries).value() else { return }
         switch refusal {
-        case .refused(OwnOutcome.diskFull, _): throw NodeError(Unavailability.diskFull)
+        case .refused(OwnOutcome.diskFull, _): throw .diskFull
         case .refused(OwnOutcome.stopping, _): throw .stopping
         case .refused(OwnOutcome.draining, _): throw .draining
         case .refused(OwnOutcome.unreadable, let reason):

@@ -6,7 +6,7 @@ import Roles
 import Storage
 import Synchronization
 
-/// Dry-runs administrative operations before they are proposed (`CentreStore.failure(of:wallMilliseconds:)`).
+/// Dry-runs administrative operations before they are proposed (`CentreStore.trial(of:wallMilliseconds:)`).
 ///
 /// Callers are serialised from the dry run until the outcome, because two operations that succeed separately can fail
 /// together.
@@ -38,28 +38,29 @@ final class ProposalDryRuns: Sendable {
         _ acts: [OwnAct], _ commit: () async throws(NodeError) -> [OwnOutcome]
     ) async throws(NodeError) -> [OwnOutcome] {
         try await runAlone { () async throws(NodeError) in
-            try await requireApplicable(acts)
+            _ = try await outcomes(of: acts)
             return try await commit()
         }
     }
 
-    private func requireApplicable(_ acts: [OwnAct]) async throws(NodeError) {
-        switch await failure(of: acts) {
-        case .success(nil): return
-        case .success(let reason?):
+    /// Returns the outcomes that the operations would have now. Throws if they cannot be applied.
+    func outcomes(of acts: [OwnAct]) async throws(NodeError) -> [OwnOutcome] {
+        switch await trial(of: acts) {
+        case .success(.applied(let outcomes)): return outcomes
+        case .success(.failed(let reason)):
             throw NodeError(
                 .refused, "The centre has tried this act and cannot apply it: \(reason). Nothing was changed.",
                 remedy: "Correct what the reason names, or send the file of `esep node report` to the maintainers.")
-        case .failure(.full): throw NodeError(Unavailability.diskFull)
+        case .failure(.full): throw .diskFull
         case .failure(let error): throw NodeError(error)
         }
     }
 
-    private func failure(of acts: [OwnAct]) async -> Result<String?, StorageError> {
-        let reply = Reply<Result<String?, StorageError>>()
+    private func trial(of acts: [OwnAct]) async -> Result<CentreStore.Trial, StorageError> {
+        let reply = Reply<Result<CentreStore.Trial, StorageError>>()
         queue.async { [store] in
             do throws(StorageError) {
-                reply.give(.success(try store.failure(of: acts, wallMilliseconds: SystemClock.wallMilliseconds)))
+                reply.give(.success(try store.trial(of: acts, wallMilliseconds: SystemClock.wallMilliseconds)))
             } catch {
                 reply.give(.failure(error))
             }

@@ -140,7 +140,7 @@ extension DocumentService {
             guard let document = document ?? checkedAgain() else { return nil }
             return try numberIfRepeated(document)
         }
-        guard let outcome = outcomes.first else { throw .stopping }
+        guard let outcome = outcomes.first else { throw .stoppedWithDocument }
         return outcome
     }
 }
