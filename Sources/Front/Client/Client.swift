@@ -245,7 +245,11 @@ package struct Client: Sendable {
         _ operation: Contract.Operation, of names: [String: String] = [:], _ request: (any ContractValue)? = nil,
         query: [(String, String?)] = []
     ) async throws -> Answer {
-        try Answer(bytes: try await bytes(operation, of: names, query: query, body: request?.bytes))
+        let answer = try Answer(bytes: try await bytes(operation, of: names, query: query, body: request?.bytes))
+        if let change = answer as? any RepeatableAnswer, change.isRepeat {
+            Console.complain(type(of: change).repeatNotice)
+        }
+        return answer
     }
 
     /// Calls an operation that answers a list.

@@ -107,7 +107,8 @@ extension Answering {
         let (needs, call) = (admitted.grant.needs, admitted.question.call)
         guard !isTerritory,
             needs.contains(.secondOfficer)
-                || (needs.contains(.secondOfficerForSome) && SecondOfficer.isNeeded(for: call.operation, call.body))
+                || (needs.contains(.secondOfficerForSome)
+                    && SecondOfficer.isNeededWithoutDryRun(for: call.operation, call.body))
         else { return nil }
         return admitted.question.officer?.role ?? .operator
     }

@@ -72,6 +72,7 @@ package struct Answering: Sendable {
             if let reply = try await answerForOfficer(question) { return reply }
             // A starting node can have applied its recovery during the wait for a leader.
             try requireCurrentOfficer(of: question, isForwarded: isForwarded)
+            if let reply = try await answerIfRepeated(question) { return reply }
             try await requireSecondOfficer(for: admitted)
             return try await answerWhilePermitted(admitted)
         } catch {
@@ -125,6 +126,13 @@ package struct Answering: Sendable {
             }
             return try await forward(question, notFoundHere: error)
         }
+    }
+
+    /// Answers a change that is in effect already, so that it is not stored for a second officer.
+    private func answerIfRepeated(_ question: Question) async throws(ProblemAnswer) -> Reply? {
+        guard question.row.effect != .reads else { return nil }
+        let answer = try await asked { () async throws(NodeError) in try await handlers.repeats.answer(question.call) }
+        return answer.map { Reply($0, status: question.row.status, copies: nil) }
     }
 
     /// Adds to an answer what only the HTTP server or the centre knows.

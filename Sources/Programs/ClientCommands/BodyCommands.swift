@@ -49,7 +49,7 @@ struct OfficeOptions: ParsableArguments {
                 office as a gap. Follow it with `esep territory show \(answer.territory)`.
                 """)
         } else {
-            lines.append(answer.isDone ? "done" : "nothing was changed")
+            lines.append(answer.isDone && !answer.isRepeat ? "done" : "nothing was changed")
         }
         if let token = answer.token { lines.append("the new node joins with: \(token)") }
         return lines.joined(separator: "\n")

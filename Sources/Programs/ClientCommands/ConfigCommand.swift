@@ -98,15 +98,15 @@ struct ClusterConfig: NodeCommand {
         }
         try await connection.withClient { client in
             let config: ConfigAnswer
-            if act != nil, !dryRun {
-                config = try await client.ask(
-                    .changeConfig,
-                    ConfigRequest(
-                        takesUnregisteredSenders: unregisteredSenders.map { $0 == .take },
-                        answersLooksWithoutBasis: looksWithoutBasis.map { $0 == .answer },
-                        requiresOfficers: officers.map { $0 == .required },
-                        requiresLoadApproval: loadApproval.map { $0 == .required },
-                        requiresArticlePrefix: articlePrefix.map { $0 == .required }, act: fields))
+            if act != nil {
+                var request = ConfigRequest(
+                    takesUnregisteredSenders: unregisteredSenders.map { $0 == .take },
+                    answersLooksWithoutBasis: looksWithoutBasis.map { $0 == .answer },
+                    requiresOfficers: officers.map { $0 == .required },
+                    requiresLoadApproval: loadApproval.map { $0 == .required },
+                    requiresArticlePrefix: articlePrefix.map { $0 == .required }, act: fields)
+                request.isDryRun = dryRun
+                config = try await client.ask(.changeConfig, request)
             } else {
                 config = try await client.ask(.showConfig)
             }

@@ -18,6 +18,12 @@ enum ApprovedText {
     }
 
     private static func known(_ answer: JSONValue, of operation: String, _ request: JSONValue) throws -> String? {
+        if let approval = try? ApprovalAnswer(json: answer), approval.isRepeat {
+            return """
+                Request \(approval.number) is approved and done. Nothing was changed now. If you lost a password, \
+                token or key that it printed, request a new one.
+                """
+        }
         switch operation {
         case Operation.changeOfficer.id: return OfficerText.text(try OfficerSecretsAnswer(json: answer))
         case Operation.changeOfficers.id: return PasswordSlips(try OfficerListAnswer(json: answer)).text

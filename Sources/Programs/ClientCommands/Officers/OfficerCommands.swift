@@ -34,6 +34,9 @@ struct OfficerOptions: ParsableArguments {
             return try await connection.withClient { try await $0.ask(.changeOfficer, request) }
         }
         if json { Console.say(answer.json) } else { OfficerText.say(answer) }
+        if answer.isRepeat, !answer.officer.isDisabled {
+            Console.complain("If you did not get the password, run `esep officer reset \(answer.officer.login)`.")
+        }
         SetupText.announceEnd(if: answer.endsSetup)
     }
 }

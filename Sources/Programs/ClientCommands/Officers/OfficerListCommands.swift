@@ -31,6 +31,10 @@ struct OfficerListOptions: ParsableArguments {
                     try await $0.waiting(atMost: Limits.longAnswerSeconds).ask(.changeOfficers, request)
                 }
             }
+            guard !answer.isRepeat else {
+                if shared.json { Console.say(answer.json) }
+                return Console.complain("If you did not get the passwords, run `esep officer reset-list`.")
+            }
             try deliver(answer, areFirstHalves: false)
             SetupText.announceEnd(if: answer.endsSetup)
             if !shared.json { Console.say("Officers with a new password: \(answer.officers.count).") }

@@ -278,7 +278,7 @@ struct BackupRestoreCommand: Command {
     @Flag(help: "Restore the backup even if SQLite finds damage in its database.") var damaged = false
     @Flag(help: "Restore even if the keys lack some data or passwords, or if later data can exist elsewhere.")
     var incomplete = false
-    @Flag(help: "Only show the chosen backup and what it lacks.") var dryRun = false
+    @Flag(help: "Check the backup and the directory without restoring.") var dryRun = false
     @Flag(help: "Print JSON.") var json = false
 
     func execute() async throws {
@@ -286,28 +286,36 @@ struct BackupRestoreCommand: Command {
         let restore = try BackupRestore(
             from: absolute(folder), key: absolute(key), keys: absolute(keys), limit: to?.limit)
         if !json { say(restore.choice) }
-        var next: String?
-        if !dryRun {
-            guard incomplete || !restore.choice.isIncomplete else {
-                let lacks = json ? restore.choice.lacks : []
-                throw Failure(
-                    (lacks + ["The restored node would be incomplete. Nothing was restored."]).joined(separator: " "),
-                    remedy: "Give another backup or later keys, or accept the loss with --incomplete.")
-            }
-            let secret = try NewSecretFile(secretFile, data: data, holding: restore.secret)
-            let progress = ShownProgress(unit: "bytes")
-            defer {
-                progress.finish()
-                if next != nil { secret.announce() }
-            }
-            next = try restore.run(
-                to: absolute(data), secretFile: secret.path, acceptsDamage: damaged,
-                progress: progress.update)
+        guard incomplete || !restore.choice.isIncomplete else {
+            let lacks = json ? restore.choice.lacks : []
+            throw Failure(
+                (lacks + ["The restored node would be incomplete. Nothing was restored."]).joined(separator: " "),
+                remedy: "Give another backup or later keys, or accept the loss with --incomplete.")
         }
+        let secret = try NewSecretFile(secretFile, data: data, holding: restore.secret)
+        var next = try restore.stepAfterEarlierRun(to: absolute(data), secretFile: secret.path)
+        if next == nil {
+            next = try run(restore, secret)
+        } else {
+            Console.complain("This backup was restored there already. Nothing was changed.")
+        }
+        if next != nil { secret.announce() }
         if json { return Console.say(Self.json(restore.choice, next)) }
         guard let next else { return Console.say("Nothing was restored.") }
         Console.say("restored to \(absolute(data))")
         Console.say(next)
+    }
+
+    /// Returns the next step for the operator; nil after a dry run.
+    private func run(_ restore: BackupRestore, _ secret: NewSecretFile) throws -> String? {
+        let progress = ShownProgress(unit: "bytes")
+        defer { progress.finish() }
+        guard !dryRun else {
+            try restore.check(to: absolute(data), secretFile: secret.path, progress: progress.update)
+            return nil
+        }
+        return try restore.run(
+            to: absolute(data), secretFile: secret.path, acceptsDamage: damaged, progress: progress.update)
     }
 
     private func say(_ choice: BackupRestore.Choice) {

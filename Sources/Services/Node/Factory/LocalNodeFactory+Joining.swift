@@ -230,6 +230,14 @@ extension LocalNodeFactory {
             }
             if let refused { throw refused }
         }
+        // The peer has presented the token's authority, but a successor has signed its certificate.
+        let outdated = reasons.count { $0.contains(TransportError.otherAuthority) }
+        if outdated > 0 {
+            throw NodeError(
+                .forbidden, "The centre has replaced its authority since the token was issued, and refuses the token.",
+                remedy: "Issue a new token at the centre: `esep cluster token`.", field: "token",
+                isDefinite: outdated == reasons.count)
+        }
         throw NodeError(
             .noLine, "No node of the centre could be joined: \(reasons.joined(separator: "; ")).",
             remedy: """
