@@ -42,6 +42,7 @@ package struct ApprovalOperations {
 
     package func add(to handlers: inout Handlers) {
         handlers[.listApprovals] = { call throws(NodeError) in .list(try await list(call.caller)) }
+        handlers.repeats[.decideApproval] = { call throws(NodeError) in try await repeated(call) }
         handlers[.decideApproval] = { call throws(NodeError) in
             let request: ApprovalRequest = try call.request()
             if request.verb == "approve", let done = try await finishedChange(call) { return .value(done) }
@@ -74,6 +75,7 @@ package struct ApprovalOperations {
             call.query[MembershipBasis.parameter] = try await members.basis(of: change).text
         }
         let request = StoredRequest(call)
+        if call.operation.isDryRun(call.body) { return try rules.checkAsker(call.caller, of: request, role: role) }
         if let same = try waiting(like: request.bytes, of: call.caller) {
             try await requirePassword(for: call)
             throw try needsSecondOfficer(same, call)
@@ -264,6 +266,24 @@ package struct ApprovalOperations {
             error.remedy = error.remedy.isEmpty ? note : "\(error.remedy) \(note)"
             throw error
         }
+    }
+
+    /// Returns the request if the caller has withdrawn it, or has approved it and this node has carried it out.
+    private func repeated(_ call: ServiceCall) async throws(NodeError) -> ApprovalAnswer? {
+        let request: ApprovalRequest = try call.request()
+        guard let approval = UInt32(call.name("approval")).flatMap({ rules.approvals.approvals[$0] }) else {
+            return nil
+        }
+        let isRepeat =
+            switch approval.state {
+            case .waiting: false
+            case .withdrawn(let officer): request.verb == "withdraw" && officer == call.caller.officer
+            case .given(let officer):
+                request.verb == "approve" && officer == call.caller.officer && outcomes.isDone(approval.number)
+            }
+        // The repeat of a membership change shows the present group.
+        guard isRepeat, try await finishedChange(call) == nil else { return nil }
+        return try await answer(approval, call.caller)
     }
 
     /// Returns the present group if the call repeats the approval of a membership change that is in effect.

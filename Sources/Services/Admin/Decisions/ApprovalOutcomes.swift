@@ -21,6 +21,10 @@ package final class ApprovalOutcomes: Sendable {
         }
     }
 
+    func isDone(_ number: UInt32) -> Bool {
+        if case .done? = outcomes.withLock({ $0[number] }) { true } else { false }
+    }
+
     /// Returns the response to a repeated approval; nil if the result is unknown, as after a failover.
     func repetition(of number: UInt32) -> NodeError? {
         switch outcomes.withLock({ $0[number] }) {

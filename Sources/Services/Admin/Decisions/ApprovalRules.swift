@@ -100,7 +100,8 @@ package struct ApprovalRules {
         }
         let needsIINs = !recordsMissingIIN(request.officerChange)
         guard isOpen || hasSecond(role.rawValue, beside: caller, needsIINs: needsIINs) else { throw noSecond(role) }
-        guard waiting.count < Self.waitingMost else {
+        // Approvers see a request by its dry run, so a full queue must not refuse that.
+        guard request.operation.isDryRun(request.body) || waiting.count < Self.waitingMost else {
             throw NodeError(
                 .busy, "\(Self.waitingMost) requests wait for a second officer already. Nothing was changed.",
                 remedy: "Look at them with `esep approve list`, and withdraw those that are not needed.")

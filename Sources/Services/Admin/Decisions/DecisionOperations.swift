@@ -30,6 +30,7 @@ package struct DecisionOperations {
     }
 
     package func add(to handlers: inout Handlers) {
+        addRepeats(to: &handlers.repeats)
         handlers[.listSenders] = { call throws(NodeError) in
             guard call.query["unregistered"] == "true" else { return .list(law.senderAnswers) }
             return .list(try sendersWithUnknown())
@@ -112,11 +113,6 @@ package struct DecisionOperations {
         }
         if let duty = try duty(request, from: from ?? act.date) { matters.append(.senderOwes(duty)) }
         if let before { matters += try loads.opening(request.code, until: before) }
-        guard !matters.isEmpty else {
-            throw NodeError(
-                .invalid, "\(request.code) is registered already, and the request changes nothing.",
-                remedy: "Give --name, --cert or --owes.", field: "code")
-        }
         return matters
     }
 
@@ -135,11 +131,9 @@ package struct DecisionOperations {
                 .invalid, "There is no card kind \(kind). Nothing was changed.", remedy: "See `esep catalogue show`.",
                 field: "owes")
         }
-        let territory = request.territory ?? held?.territory ?? ""
-        guard territory.utf8.count <= 32 else {
-            throw NodeError(
-                .invalid, "\(territory) is not the code of a territory.", remedy: "Give a code like KZ-75.",
-                field: "territory")
+        var territory = request.territory ?? held?.territory ?? ""
+        if request.territory != nil, !territory.isEmpty {
+            territory = try TerritoryCodes(store, law).spelling(of: territory)
         }
         return SenderDuty(code: request.code, kinds: Set(owes).sorted(), from: day, territory: territory)
     }
@@ -159,6 +153,7 @@ package struct DecisionOperations {
     }
 
     func changeConfig(_ request: ConfigRequest, act: ActRequest, caller: Caller) async throws(NodeError) {
+        if request.isDryRun { return try await dryRun(matters(of: request), act, caller) }
         try await decide(act, caller) { () throws(NodeError) in try matters(of: request) }
     }
 
@@ -235,7 +230,7 @@ package struct DecisionOperations {
         return SenderCertificate(id: file.id, key: file.key, bytes: file.bytes, from: from, to: to)
     }
 
-    private func view(ofSender code: String) throws(NodeError) -> SenderAnswer {
+    func view(ofSender code: String) throws(NodeError) -> SenderAnswer {
         SenderAnswer(try registered(code), on: SystemClock.today)
     }
 
@@ -364,6 +359,7 @@ package struct DecisionOperations {
         _ act: ActRequest, _ caller: Caller, plan: @escaping @Sendable () throws(NodeError) -> [Decision.Matter]
     ) async throws(NodeError) {
         let matters = try plan()
+        if matters.isEmpty { return }
         let check: Preconditions.Check = { () throws(NodeError) in
             guard try plan() == matters else { throw .outdatedPlan }
         }
@@ -376,14 +372,19 @@ package struct DecisionOperations {
     }
 
     /// Returns true if this node signs decisions with the authority that has this public key.
-    package func signs(with key: [UInt8]) -> Bool {
-        let probe = Array("esep authority probe".utf8)
-        guard let signature = try? authority.signature(over: probe) else { return false }
-        return (try? SenderKey(subjectPublicKeyInfo: key))?.verifies(signature, over: probe) ?? false
+    package func signs(with key: [UInt8]) -> Bool { authority.signs(with: key) }
+
+    /// Throws if `decide` would fail now. Changes nothing.
+    package func dryRun(_ matters: [Decision.Matter], _ act: ActRequest, _ caller: Caller) async throws(NodeError) {
+        try Self.requireRecorded(await acts.dryRun(signed(matters, act, caller)))
     }
 
     private func commit(_ decisions: [OwnAct]) async throws(NodeError) {
-        for outcome in try await acts.commit(decisions) {
+        try Self.requireRecorded(await acts.commit(decisions))
+    }
+
+    private static func requireRecorded(_ outcomes: [OwnOutcome]) throws(NodeError) {
+        for outcome in outcomes {
             switch outcome {
             case .recorded: continue
             case .refused(_, let reason):
@@ -399,6 +400,15 @@ package struct DecisionOperations {
             case .document, .seated: throw NodeError(.inner, "A decision was answered as an act of another kind.")
             }
         }
+    }
+}
+
+extension Authority {
+    /// Returns true if this authority has the public key.
+    func signs(with key: [UInt8]) -> Bool {
+        let probe = Array("esep authority probe".utf8)
+        guard let signed = try? signature(over: probe) else { return false }
+        return (try? SenderKey(subjectPublicKeyInfo: key))?.verifies(signed, over: probe) ?? false
     }
 }
 

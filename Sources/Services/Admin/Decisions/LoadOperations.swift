@@ -136,10 +136,10 @@ package struct LoadOperations {
     private func territories(_ named: [String], withCards loaded: Set<String>) throws(NodeError) -> [String] {
         let regions = Set(decisions.law.catalogue.editions.flatMap(\.regions).map(\.code))
         let known = regions.union(try NodeError.translated(decisions.store.seats()).map(\.territory))
-        if let unknown = named.first(where: { $0 != "KZ" && !known.contains($0) }) {
-            throw NodeError(
-                .invalid, "\(unknown) is not the code of a territory.", remedy: "Give a code like KZ-75.",
-                field: "territories")
+        let codes = try TerritoryCodes(decisions.store, decisions.law, includesFormerRegions: true)
+        let named = try named.map { code throws(NodeError) -> String in
+            if code == "KZ" || known.contains(code) { return code }
+            return try codes.spelling(ofOpenOrClosed: code, field: "territories")
         }
         let territories = named.contains("KZ") ? known : Set(named)
         let omitted = loaded.intersection(known).subtracting(territories).sorted().joined(separator: ", ")

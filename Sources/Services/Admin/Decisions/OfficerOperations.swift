@@ -40,6 +40,8 @@ package struct OfficerOperations {
     package func add(to handlers: inout Handlers) {
         handlers[.changeOfficer] = { call throws(NodeError) in try await change(call) }
         handlers[.changeOfficers] = { call throws(NodeError) in try await change(call) }
+        handlers.repeats[.changeOfficer] = { call throws(NodeError) in try repeated(OfficerChanges(call)) }
+        handlers.repeats[.changeOfficers] = handlers.repeats[.changeOfficer]
         handlers[.suspendOfficer] = { _ throws(NodeError) in
             throw NodeError(
                 .wrongRole, "Only a territory's node suspends officers. Nothing was changed.",
@@ -49,6 +51,35 @@ package struct OfficerOperations {
             guard !call.body.isEmpty else { throw NodeError.lacksPresentPassword }
             return .value(try await resetOwnPassword(try call.request(), call.caller))
         }
+    }
+
+    /// Returns the officers without secrets if all changes are in effect already; otherwise nil.
+    private func repeated(_ request: OfficerChanges) throws(NodeError) -> (any RepeatableAnswer)? {
+        let rules = try rules()
+        var answers: [OfficerSecretsAnswer] = []
+        for change in request.changes {
+            do throws(NodeError) {
+                guard try isInEffect(change, rules) else { return nil }
+            } catch {
+                // The handler refuses an invalid change, and names its row in a list.
+                guard error.code == .invalid || error.code == .refused else { throw error }
+                return nil
+            }
+            answers.append(try answer(change.login, nil))
+        }
+        guard let first = answers.first else { return nil }
+        try decisions.check(ActRequest(request.act))
+        if request.isList { return OfficerListAnswer(officers: answers) }
+        return first
+    }
+
+    private func isInEffect(_ change: OfficerChangeRequest, _ rules: OfficerRules) throws(NodeError) -> Bool {
+        let spelling = { (code: String) throws(NodeError) -> String in try tokens.knownSpelling(of: code) }
+        guard try rules.isInEffect(change, territory: spelling) else { return false }
+        let key = try certificate(in: change).map { Digest.of($0.key).bytes } ?? []
+        guard key == rules.officers.officer(change.login)?.certificateKey else { return false }
+        guard case .officerPerson(_, let mark)? = try person(in: change) else { return true }
+        return mark == rules.officers.person(change.login)
     }
 
     /// Throws if the change would be refused, or unless the caller proves the password again. A session alone neither

@@ -77,6 +77,28 @@ package struct OfficerRules {
         return officer
     }
 
+    /// Returns true if the request repeats a disabling, or the order that has added the officer. A reset or a token
+    /// always makes a new secret. The caller compares certificate and IIN.
+    package func isInEffect(
+        _ request: OfficerChangeRequest, territory: (String) throws(NodeError) -> String
+    ) throws(NodeError) -> Bool {
+        guard let verb = Verb(rawValue: request.verb), let officer = officers.officer(request.login) else {
+            return false
+        }
+        try refuseOthers(request, verb)
+        if verb == .disable { return officer.isDisabled && officer.credential.isEmpty }
+        guard verb == .add, !officer.isDisabled, officers.acts[officer.login]?.number == request.act.number else {
+            return false
+        }
+        var asked = officer
+        (asked.name, asked.post, asked.body) = (request.name ?? "", request.post ?? "", request.body ?? "")
+        (asked.role, asked.deputyFor, asked.to) = (request.role ?? "", request.deputyFor ?? "", nil)
+        let code = request.territory ?? ""
+        asked.territory = try code.isEmpty ? "" : territory(code)
+        try setDays(of: &asked, request)
+        return asked == officer
+    }
+
     /// Returns the officers of closed territories who are not disabled yet, as they are after their disabling.
     ///
     /// Operators remain until other territories or the centre have enough active ones. Otherwise nobody could add

@@ -64,7 +64,7 @@ extension DecisionOperations {
 }
 
 extension SenderAnswer {
-    fileprivate init(unknown code: String, in register: SenderRegister, offices: Set<String>) {
+    init(unknown code: String, in register: SenderRegister, offices: Set<String>) {
         self.init(
             code: code, name: "", certificates: [], owes: [], territory: "", before: nil, act: "", date: "", basis: "")
         review = Self.unregistered

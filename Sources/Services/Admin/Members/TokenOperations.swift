@@ -21,10 +21,12 @@ package struct TokenOperations {
     let addresses: GroupAddresses
     let authority: Authority
     let overview: TerritoryOverview
+    /// Number of replacements of the authority that the certificate of this node has followed.
+    let replacements: Int
 
     package init(
         store: CentreStore, law: LawInForce, node: CentreNode, acts: CentreActs, addresses: GroupAddresses,
-        authority: Authority, overview: TerritoryOverview
+        authority: Authority, overview: TerritoryOverview, replacements: Int
     ) {
         self.store = store
         self.law = law
@@ -33,6 +35,7 @@ package struct TokenOperations {
         self.addresses = addresses
         self.authority = authority
         self.overview = overview
+        self.replacements = replacements
     }
 
     package func add(to handlers: inout Handlers) {
@@ -67,6 +70,7 @@ package struct TokenOperations {
                 .invalid, "\(request.territory) is not a territory's code.",
                 remedy: "Give ISO 3166-2 (KZ-75), or the code of an equated body in ASCII letters.", field: "territory")
         }
+        try requirePresentAuthority()
         let expires = SystemClock.wallMilliseconds + request.ttlSeconds * 1_000
         let token = JoinToken(
             cluster: authority.cluster, authority: authority.fingerprint,
@@ -83,7 +87,23 @@ package struct TokenOperations {
             throw NodeError(
                 .noLeader, "The token could not be written to the log, so none was issued.", remedy: "Try again.")
         }
+        // The replacement can have been committed just before the token.
+        try requirePresentAuthority()
         return TokenAnswer(token: token.word, expires: Moments.text(milliseconds: expires))
+    }
+
+    /// True from a replacement of the authority until this node restarts with the new one.
+    private var hasFormerAuthority: Bool {
+        guard let change = law.current.authority.last, change.number >= replacements else { return false }
+        return !authority.signs(with: change.key)
+    }
+
+    /// A token names the authority, so no node could join with a token of the former one.
+    private func requirePresentAuthority() throws(NodeError) {
+        guard hasFormerAuthority else { return }
+        throw NodeError(
+            .starting, "The centre is changing to its new authority. No token was issued.",
+            remedy: "Repeat the command in a few seconds.")
     }
 
     /// Returns true if a node that joins with such a token gets data that is already registered. This is so at the
@@ -97,6 +117,9 @@ package struct TokenOperations {
     /// Throws if the officer who issued the token has been disabled since. A dismissed officer could otherwise join a
     /// machine that reads the persons of a territory. Also throws for a token for the centre that outlived setup.
     package func requireIssuer(of token: StoredToken, hash: [UInt8]) throws {
+        guard !hasFormerAuthority else {
+            throw JoinRefusal(code: .unknownToken, reason: "the authority was replaced after this token was issued")
+        }
         try requireIssueAfterSetup(of: token, hash: hash)
         // A day more than a token can be valid, because clocks differ.
         let life = (Contract.Limits.tokenSecondsMost + 24 * 3600) * 1_000
@@ -124,13 +147,6 @@ package struct TokenOperations {
 
     /// Returns the known spelling of a territory's code. Throws if the territory is unknown or closed.
     func knownSpelling(of code: String) throws(NodeError) -> String {
-        let (seats, bodies) = try NodeError.translated((try store.seats(), try store.bodies()))
-        let codes = TerritoryCodes(
-            seated: Set(seats.filter(\.closed.isEmpty).map(\.territory)),
-            added: Set(bodies.filter { $0.closedBy == nil }.map(\.code)),
-            closed: Dictionary(
-                uniqueKeysWithValues: bodies.compactMap { body in body.closedBy.map { (body.code, $0) } }),
-            regions: law.catalogue.newest.regions.map(\.code))
-        return try codes.spelling(of: code)
+        try TerritoryCodes(store, law).spelling(of: code)
     }
 }

@@ -9,44 +9,29 @@ import Roles
 extension OfficeOperations {
     /// Returns the request with the known spellings of its codes. Throws for a code that no office has.
     func spelled(_ change: BodyChangeRequest, _ bodies: [TerritoryOffice]) throws(NodeError) -> BodyChangeRequest {
-        guard change.verb == .retire || change.verb == .reseat else { return change }
         guard ["", MemberChangeRequest.sentence].contains(change.force) else {
             throw NodeError(
                 .invalid, "The sentence that forces the act is wrong. Nothing was changed.", remedy: Self.forceRemedy,
                 field: "force")
         }
+        let codes = try TerritoryCodes(store, law)
         var spelled = change
-        let closed = bodies.first { $0.closedBy != nil && $0.code.lowercased() == change.territory.lowercased() }
-        spelled.territory = if let closed { closed.code } else { try tokens.knownSpelling(of: change.territory) }
+        // The nodes of a closed office can still deliver entries, so they can be capped and shut out.
+        spelled.territory =
+            try change.verb == .add
+            ? codes.spelling(ofNew: change.territory) : codes.spelling(ofOpenOrClosed: change.territory)
         guard change.verb == .retire, let successor = change.successor, !successor.isEmpty else { return spelled }
-        if let closed {
-            guard closed.successor.lowercased() == successor.lowercased() else {
-                throw NodeError(
-                    .refused, "\(closed.code) was closed with another successor. Nothing was changed.",
-                    remedy: "Repeat the command without a successor.", field: "successor")
-            }
+        guard let closed = bodies.first(where: { $0.closedBy != nil && $0.code == spelled.territory }) else {
+            spelled.successor = try codes.spelling(of: successor, field: "successor")
             return spelled
         }
-        do throws(NodeError) {
-            spelled.successor = try tokens.knownSpelling(of: successor)
-        } catch {
-            var error = error
-            error.field = "successor"
-            throw error
+        guard closed.successor == codes.known(successor) else {
+            throw NodeError(
+                .refused, "\(closed.code) was closed with another successor. Nothing was changed.",
+                remedy: "Repeat the command without a successor.", field: "successor")
         }
+        spelled.successor = closed.successor
         return spelled
-    }
-
-    /// Throws if the centre would refuse the act when it applies it.
-    func requireApplicable(_ act: TerritoryAct, _ seats: [CentreSeat], _ bodies: [TerritoryOffice]) throws(NodeError) {
-        var registry = Registry(authors: [.centre: .init(territory: AuthorName.centre.place)], bodies: [:])
-        for seat in seats { registry.authors[seat.author] = .init(territory: seat.territory) }
-        for body in bodies { registry.bodies[body.code] = .init(isClosed: body.closedBy != nil) }
-        do throws(Registry.Refusal) {
-            try registry.check(act)
-        } catch {
-            throw NodeError(.refused, "Refused: \(error.reason). Nothing was changed.")
-        }
     }
 
     /// Returns a sentence for each of these nodes that has entries which the centre lacks, or can have some.

@@ -49,6 +49,7 @@ package struct OfficeOperations {
             let request: BodyChangeRequest = try call.request()
             return .value(try await changeBody(request, caller: call.caller))
         }
+        handlers.repeats[.changeBody] = { call throws(NodeError) in try repeated(call.request()) }
         handlers[.transferRecords] = { call throws(NodeError) in
             let request: RecordTransferRequest = try call.request()
             return .list(try await transfer(request, caller: call.caller))
@@ -74,10 +75,10 @@ package struct OfficeOperations {
             rate: UInt32(clamping: change.rate ?? 0), from: UInt16(clamping: change.from ?? 0),
             to: UInt16(clamping: change.to ?? 0), act: words)
         let continuesClosing = verb == .closing && isClosed && !seats.isEmpty
-        if !continuesClosing { try requireApplicable(entry, all, bodies) }
+        if !continuesClosing { try await requireApplicable([.control(.territory(entry))]) }
         var outcome = try consequences(of: change, for: seats, isClosed: isClosed)
-        if change.isDryRun { return outcome }
         try requireDelivered(outcome.closes, by: change)
+        if change.isDryRun { return outcome }
         if continuesClosing {
             for seat in seats where seat.isCutOff { try await acts.commit(.resumed, of: seat, officer: caller.officer) }
         } else {
@@ -205,6 +206,8 @@ package struct OfficeOperations {
                 .invalid, "The request names \(request.numbers.count) records. Nothing was transferred.",
                 remedy: "Name 1 to \(Self.transfersMost) records.", field: "numbers")
         }
+        var request = request
+        if !request.to.isEmpty { request.to = try TerritoryCodes(store, law).spelling(of: request.to, field: "to") }
         var outcomes: [RecordTransferAnswer] = []
         var acts: [OwnAct] = []
         var subjects: Set<SubjectNumber> = []
@@ -223,6 +226,8 @@ package struct OfficeOperations {
         }
         let persons = try NodeError.translated(store.subjects.identities(of: subjects))
         try AuditLogWords.requireNameless([words.number, words.basis], about: persons)
+        // Each transfer is applied by itself, so one refusal would leave the others done.
+        try await requireApplicable(acts)
         if !request.isDryRun { try await commit(acts) }
         return outcomes
     }
@@ -262,6 +267,13 @@ package struct OfficeOperations {
     private func checked(_ act: ActRequest, _ caller: Caller) throws(NodeError) -> Decision.Act {
         try act.requireJournalable()
         return Decision.Act(number: act.number, date: act.date, basis: act.basis, officer: caller.officer)
+    }
+
+    /// Throws if the centre would refuse one of the acts when it applies them.
+    private func requireApplicable(_ acts: [OwnAct]) async throws(NodeError) {
+        for case .refused(_, let reason) in try await self.acts.dryRun(acts) {
+            throw NodeError(.refused, "Refused: \(reason). Nothing was changed.")
+        }
     }
 
     private func commit(_ acts: [OwnAct]) async throws(NodeError) {

@@ -32,11 +32,23 @@ package struct ResourceOperations: Sendable {
         handlers[.connectResource] = { call throws(NodeError) in
             let request: ResourceConnectRequest = try call.request()
             let (resource, act) = (try connection(of: request), try ActRequest(request.act))
-            try decisions.check([.resourceConnected(resource)], act, call.caller)
+            try await decisions.dryRun([.resourceConnected(resource)], act, call.caller)
             guard !request.isDryRun else { return .value(try list(adding: resource)) }
             try await audit("connect \(resource.code) \(resource.record) \(resource.url)", act, call.caller)
             try await decisions.decide([.resourceConnected(resource)], act, call.caller)
             return .value(try list())
+        }
+        handlers.repeats[.connectResource] = { call throws(NodeError) in
+            let request: ResourceConnectRequest = try call.request()
+            let matters: [Decision.Matter] = [.resourceConnected(try connection(of: request))]
+            return try decisions.areInEffect(matters, by: request.act) ? list() : nil
+        }
+        handlers.repeats[.disconnectResource] = { call throws(NodeError) in
+            let (_, code): (ResourceDisconnectRequest, _) = (try call.request(), call.name("code").uppercased())
+            guard connected[code] == nil else { return nil }
+            // A mistyped code is refused.
+            let matters = try NodeError.translated(queries.store.decisions()).map(\.decision.matter)
+            return try matters.contains(.resourceDisconnected(code: code)) ? list() : nil
         }
         handlers[.disconnectResource] = { call throws(NodeError) in
             let (request, code): (ResourceDisconnectRequest, _) = (try call.request(), call.name("code").uppercased())

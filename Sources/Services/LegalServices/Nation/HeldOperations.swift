@@ -40,10 +40,11 @@ struct HeldOperations {
         let matching = try request.allLike ? all(like: hold, doubt, through: seen) : hold.isConfirmed ? [] : [hold]
         var chosen = Array(matching.prefix(HeldConfirmRequest.cardsMost))
         let remaining = matching.count - chosen.count
-        if !request.isDryRun, isCancellation {
-            try await cards.confirmCancellation(of: ConfirmedNumber(hold.number).text, at: seen, caller)
-        } else if !request.isDryRun {
-            chosen = try await commit(chosen, seen: seen, isAlone: !request.allLike, caller)
+        if isCancellation {
+            try await cards.confirmCancellation(
+                of: ConfirmedNumber(hold.number).text, at: seen, isDryRun: request.isDryRun, caller)
+        } else {
+            chosen = try await commit(chosen, seen: seen, isAlone: !request.allLike, isDryRun: request.isDryRun, caller)
         }
         var answer = HeldConfirmAnswer(
             code: hold.finding.code, field: hold.finding.path, kind: hold.kind, body: hold.sender, seen: String(seen),
@@ -162,7 +163,7 @@ struct HeldOperations {
     ///
     /// - Parameter isAlone: false to skip cards that have changed meanwhile.
     private func commit(
-        _ holds: [StoredHold], seen: UInt64, isAlone: Bool, _ caller: Caller
+        _ holds: [StoredHold], seen: UInt64, isAlone: Bool, isDryRun: Bool, _ caller: Caller
     ) async throws(NodeError) -> [StoredHold] {
         var confirmed: [StoredHold] = []
         do throws(NodeError) {
@@ -173,7 +174,8 @@ struct HeldOperations {
                     let act = HoldAct.confirm(hold.number, [finding])
                     return .access(try acts.access(act.action, [], at: seen, terms: "", caller))
                 }
-                for (hold, outcome) in zip(part, try await acts.commit(entries)) {
+                let outcomes = try await isDryRun ? acts.dryRun(entries) : acts.commit(entries)
+                for (hold, outcome) in zip(part, outcomes) {
                     switch outcome {
                     case .recorded: confirmed.append(hold)
                     case .refused(let code, _) where !isAlone && ["changed", "not-held"].contains(code): continue
@@ -182,7 +184,7 @@ struct HeldOperations {
                 }
             }
         } catch {
-            guard !confirmed.isEmpty else { throw error }
+            guard !confirmed.isEmpty, !isDryRun else { throw error }
             throw NodeError(
                 error.code, "The request stopped after it had confirmed \(confirmed.count) cards.",
                 remedy: "Repeat the command to confirm the others.", isDefinite: false)

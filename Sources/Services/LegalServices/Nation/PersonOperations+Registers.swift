@@ -48,12 +48,7 @@ extension PersonOperations {
                 .invalid, "The range of days ends before it begins. Nothing was shown.", remedy: "Swap the two days.",
                 field: "to")
         }
-        if let code = call.query["territory"] {
-            let codes = TerritoryCodes(
-                seated: try NodeError.translated(store.accounts.territories()), added: [], closed: [:],
-                regions: law.catalogue.newest.regions.map(\.code))
-            filter.territory = try codes.spelling(of: code)
-        }
+        filter.territory = call.query["territory"]
         return filter
     }
 

@@ -140,7 +140,7 @@ package struct RestrictionOrders {
                 remedy: Sentence(refusal.remedy))
         }
         guard !request.isDryRun else {
-            try decisions.check([.personal(act)], paper, caller)
+            try await decisions.dryRun([.personal(act)], paper, caller)
             var trial = register
             trial.apply(
                 Decision(

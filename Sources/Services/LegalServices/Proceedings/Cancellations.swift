@@ -37,13 +37,16 @@ extension CentreCards {
     /// Gives a held cancellation its effect, with the reason that its officer gave.
     ///
     /// - Parameter position: Raft index at which the supervisor read the card.
-    func confirmCancellation(of number: String, at position: UInt64, _ caller: Caller) async throws(NodeError) {
+    func confirmCancellation(of number: String, at position: UInt64, isDryRun: Bool, _ caller: Caller)
+        async throws(NodeError)
+    {
         let amendment = try await amendment(of: number, caller)
         let record = amendment.record
         guard let request = record.heldCancellations.first else { throw .notHeld(number) }
         try requireOtherOfficer(than: record.heldCancellations.map { record.note(.official, of: $0) }, caller)
         var problems = try [record.problemOfBlock, problemOfCancellation(record)].compactMap(\.self)
         if problems.isEmpty {
+            guard !isDryRun else { return }
             try await queries.acts.journal("hold.cancellation", [], at: position, terms: number, caller)
             let document = amendment.cancellation(reason: record.note(.correctionReason, of: request))
             guard case .refused(let found) = try await amend(amendment, with: document, caller) else { return }

@@ -69,6 +69,16 @@ extension CentreService {
         }
         handlers[.listPublished] = { call throws(NodeError) in .value(try await self.publishedList.answer(call)) }
         handlers[.listWithheld] = { call throws(NodeError) in .value(try await self.publishedList.withheld(call)) }
+        handlers.repeats.confirmState = { () async throws(NodeError) in
+            _ = try await self.acts.confirmedReadIndex(.cards)
+        }
+        handlers.spellTerritoryFilters { code, operation throws(NodeError) in
+            if TerritoryCodes.reserved.contains(code) { return code }
+            let codes = try TerritoryCodes(self.store, self.law, includesFormerRegions: true)
+            // Reports count by the region in a card, however the region's node spells its code.
+            if operation == .runReport, codes.regions.contains(code) { return code }
+            return try codes.spelling(ofOpenOrClosed: code)
+        }
         return handlers
     }
 

@@ -368,7 +368,7 @@ extension CentreService {
     var tokens: TokenOperations {
         TokenOperations(
             store: store, law: law, node: node, acts: acts, addresses: addresses, authority: authority,
-            overview: overview)
+            overview: overview, replacements: own.identity.replacements)
     }
 
     var members: MemberOperations {

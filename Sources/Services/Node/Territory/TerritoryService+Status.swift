@@ -115,6 +115,12 @@ extension TerritoryService {
         handlers[.listFindings] = { call throws(NodeError) in .list(try self.heldFindings(call)) }
         handlers[.listLimitations] = { call throws(NodeError) in .value(try self.passedLimitations(call)) }
         handlers[.showDesk] = { call throws(NodeError) in .value(try await self.waitingWork(for: call.caller)) }
+        handlers.spellTerritoryFilters { code, _ throws(NodeError) in
+            let regions = self.law.catalogue.editions.flatMap(\.regions).map(\.code)
+            let codes = TerritoryCodes(seated: [self.node.seat.territory], added: [], closed: [:], regions: regions)
+            // Only the centre knows all bodies, and any of them can have opened a record that this node holds.
+            return codes.known(code) ?? code
+        }
         return handlers
     }
 

@@ -1,0 +1,48 @@
+import CentreState
+import Contract
+import NodeBase
+import Roles
+import Storage
+import Uplink
+
+extension OfficeOperations {
+    /// Returns the answer to an act that is in effect already; nil if the act would change something.
+    func repeated(_ request: BodyChangeRequest) throws(NodeError) -> BodyAnswer? {
+        try ActRequest(request.act).requireJournalable()
+        let (all, bodies) = try NodeError.translated((try store.seats(), try store.bodies()))
+        let change = try spelled(request, bodies)
+        let seats = all.filter { $0.territory == change.territory }
+        guard change.isInEffect(office: bodies.first { $0.code == change.territory }, seats: seats) else { return nil }
+        var answer = BodyAnswer(
+            territory: change.territory, isDone: !change.isDryRun, closes: [], records: 0, warning: "", token: nil)
+        if change.verb == .retire { answer.awaited = seats.filter(\.isClosing).map(\.name) }
+        if change.verb == .reseat, !seats.contains(where: { $0.officeClosure != nil }) {
+            answer.warning = "No token was made. If you need one: esep cluster token --territory \(change.territory)"
+        }
+        return answer
+    }
+}
+
+extension BodyChangeRequest {
+    /// - Parameter seats: all seats that the territory has ever had.
+    fileprivate func isInEffect(office: TerritoryOffice?, seats: [CentreSeat]) -> Bool {
+        switch verb {
+        case .add:
+            guard office != nil || !seats.isEmpty else { return false }
+            return ["", office?.name ?? ""].contains(name ?? "")
+        case .retire:
+            guard let office, office.closedBy != nil, office.successor == successor ?? "" else { return false }
+            return !seats.contains { $0.isCutOff || $0.isInUse && !force.isEmpty }
+        case .reseat:
+            // Without a node, the repeated act issues the token that the interruption has lost.
+            guard let node else { return false }
+            let named = seats.filter { $0.isCalled(node) }
+            return !named.isEmpty && named.allSatisfy { !$0.closed.isEmpty && !$0.isResumable }
+        case .cap:
+            let cap = BandwidthCap(
+                bytesPerSecond: UInt32(clamping: rate ?? 0), from: UInt16(clamping: from ?? 0),
+                to: UInt16(clamping: to ?? 0))
+            return node == nil && seats.last?.cap == cap
+        }
+    }
+}
