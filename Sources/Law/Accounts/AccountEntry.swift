@@ -113,46 +113,26 @@ package struct AccountNumber: Hashable, Sendable {
 package func accountEntries(of events: [AccountEvent], type: AccountType) -> [AccountEntry] {
     // Most scopes have one event, and sorting copies the type.
     let walked = events.count > 1 ? events.sorted { $0.isBefore($1, type: type) } : events
-    var subjects: [SubjectNumber?] = []
-    for event in walked where event.effect == .open {
-        let subject: SubjectNumber?
-        switch event.concerns {
-        case .subject(let number): subject = number
-        case .nobody: subject = nil
-        case .everyone: continue
+    if walked.count == 1 {
+        return walked[0].opens ? [entry(of: walked[0].concerns, events: walked, type: type)] : []
+    }
+    var own: [AccountEvent.Concerns: [AccountEvent]] = [:]
+    for event in walked where event.opens { own[event.concerns] = [] }
+    let opened = own.keys.sorted { ($0.subject?.number ?? 0) < ($1.subject?.number ?? 0) }
+    for event in walked {
+        if event.concerns == .everyone {
+            for concerns in opened { own[concerns]?.append(event) }
+        } else {
+            own[event.concerns]?.append(event)
         }
-        if !subjects.contains(subject) { subjects.append(subject) }
     }
-    let ascending = subjects.sorted { ($0?.number ?? 0) < ($1?.number ?? 0) }
-    return ascending.map { subject in
-        let own = walked.filter { $0.concerns(subject) }
-        return entry(of: subject, events: own, type: type)
-    }
+    return opened.map { entry(of: $0, events: own[$0] ?? [], type: type) }
 }
 
 /// - Precondition: `events` contain an opening.
-private func entry(of subject: SubjectNumber?, events: [AccountEvent], type: AccountType) -> AccountEntry {
-    if events.count == 1, let entry = AccountEntry(of: subject, restingOn: events[0], type) { return entry }
-    let openings = events.filter { $0.effect == .open }
-    let first = openings.min { ($0.basis.year, $0.basis.serial, $0.part) < ($1.basis.year, $1.basis.serial, $1.part) }
-    guard let first else { preconditionFailure("a register entry without an opening in \(events)") }
-    let validOpenings = openings.filter { !$0.isCancelled }
-    let openedBy = validOpenings.isEmpty ? openings : validOpenings
-    let walk = AccountWalk(through: events, type: type)
-    let number = AccountNumber(type: first.scope.type, serial: first.basis, part: first.part)
-    let end = walk.latest?.shownEnd(type)
-    var entry = AccountEntry(
-        scope: first.scope, subject: subject, number: number,
-        state: walk.latest?.shownState ?? AccountEntry.cancelledState, isEnded: end != nil,
-        opened: openedBy.map(\.day).min() ?? first.day, ended: end?.day, until: walk.latest?.shownUntil,
-        isConflict: walk.isConflict, history: walk.history)
-    if validOpenings.isEmpty {
-        entry.state = AccountEntry.cancelledState
-        entry.isEnded = true
-        entry.isConflict = false
-        entry.ended = openings.map(\.stamp).max().map { Day(milliseconds: $0.milliseconds) }
-    }
-    return entry
+private func entry(of concerns: AccountEvent.Concerns, events: [AccountEvent], type: AccountType) -> AccountEntry {
+    if events.count == 1, let entry = AccountEntry(of: concerns.subject, restingOn: events[0], type) { return entry }
+    return EntryFold(events, type: type).entry(of: concerns.subject)
 }
 
 extension AccountEntry {
@@ -170,14 +150,15 @@ extension AccountEntry {
     }
 }
 
-extension AccountEvent {
-    fileprivate func concerns(_ subject: SubjectNumber?) -> Bool {
-        switch concerns {
-        case .everyone: true
-        case .nobody: subject == nil
-        case .subject(let number): number == subject
-        }
+extension AccountEvent.Concerns {
+    package var subject: SubjectNumber? {
+        if case .subject(let number) = self { number } else { nil }
     }
+}
+
+extension AccountEvent {
+    /// True if the event opens an entry. An event for everyone needs entries that exist.
+    var opens: Bool { effect == .open && concerns != .everyone }
 
     func ends(_ type: AccountType) -> Bool {
         switch effect {
@@ -188,7 +169,7 @@ extension AccountEvent {
     }
 
     /// A total order over different events, so that the result does not depend on the order of the input.
-    fileprivate func isBefore(_ other: AccountEvent, type: AccountType) -> Bool {
+    func isBefore(_ other: AccountEvent, type: AccountType) -> Bool {
         let (own, theirs) = (act ?? day, other.act ?? other.day)
         if own != theirs { return own < theirs }
         // A person can be released on the day of the court act.

@@ -16,6 +16,7 @@ struct AccountWalk {
     }
 
     private let type: AccountType
+    private let hasAct: Bool
     /// States that only a court act can give. Empty if the entry has no court act.
     private let verdicts: Set<String>
     /// The day of the last court act that set a conviction aside, or ended the case without a verdict.
@@ -37,27 +38,44 @@ struct AccountWalk {
     /// Number of months that such an appeal can take. An earlier release can be from another case of the person.
     static let appealMonths = 3
 
+    /// Applies the events. Call `finish` before reading the result.
+    ///
     /// - Parameter events: in the order of `AccountEvent.isBefore`.
     init(through events: [AccountEvent], type: AccountType) {
         self.type = type
-        let verdicts = events.contains { $0.act != nil && !$0.isCancelled } ? type.verdicts : []
+        let hasAct = events.contains(where: \.isCourtAct)
+        let verdicts = hasAct ? type.verdicts : []
+        self.hasAct = hasAct
         self.verdicts = verdicts
-        lastAnnulment =
-            events.filter { event in
-                let isEnd = event.ends(type) && !verdicts.contains(event.state)
-                return !event.isCancelled && (event.effect == .annul || isEnd)
-            }.compactMap(\.act).max()
-        for event in events {
-            if let first = waiting.first, event.act != nil || event.day != first.day { resumeWaiting() }
-            if event.effect == .resume, event.act == nil, latest?.end == nil {
-                waiting.append(event)
-            } else {
-                apply(event)
-            }
-        }
+        lastAnnulment = events.compactMap { $0.annulment(type, verdicts: verdicts) }.max()
+        for event in events { step(event) }
+    }
+
+    /// Applies an event that follows all others. Returns false without a change if it alters the effect of earlier
+    /// events, so that the walk must start again.
+    mutating func append(_ event: AccountEvent) -> Bool {
+        if event.isCourtAct, !hasAct { return false }
+        if let day = event.annulment(type, verdicts: verdicts), lastAnnulment.map({ $0 < day }) ?? true { return false }
+        step(event)
+        return true
+    }
+
+    /// Applies the events that still wait for a later one.
+    mutating func finish() {
         resumeWaiting()
         if early.contains(where: { !$0.isCancelled }), latest?.began != nil, isConvicted { isConflict = true }
-        history += early.map { AccountEntry.Step(day: $0.day, state: $0.state, basis: $0.basis, moved: false) }
+        for event in early {
+            history.append(AccountEntry.Step(day: event.day, state: event.state, basis: event.basis, moved: false))
+        }
+    }
+
+    private mutating func step(_ event: AccountEvent) {
+        if let first = waiting.first, event.act != nil || event.day != first.day { resumeWaiting() }
+        if event.effect == .resume, event.act == nil, latest?.end == nil {
+            waiting.append(event)
+        } else {
+            apply(event)
+        }
     }
 
     private mutating func resumeWaiting() {
@@ -229,6 +247,13 @@ struct AccountWalk {
 }
 
 extension AccountEvent {
+    fileprivate var isCourtAct: Bool { act != nil && !isCancelled }
+
+    /// Returns the day of the court act if it sets a conviction aside, or ends the case without a verdict.
+    fileprivate func annulment(_ type: AccountType, verdicts: Set<String>) -> Day? {
+        isCourtAct && (effect == .annul || ends(type) && !verdicts.contains(state)) ? act : nil
+    }
+
     /// Returns the last day if the term began on this day. A court that confirms a sentence does not begin its term
     /// again, but its card has a term from the day of the new act.
     func lastDay(ofTermFrom began: Day) -> Day? {

@@ -28,7 +28,7 @@ package struct CasePersons {
     package mutating func add(_ events: [AccountEvent], type: AccountType) {
         for event in events where event.effect == .open && !event.isCancelled {
             guard case .subject(let person) = event.concerns else { continue }
-            if event.act == nil && !event.ends(type) {
+            if event.isOfInquiry(type) {
                 named[type.code, default: []].insert(person)
             } else {
                 decided[type.code, default: []].insert(person)
@@ -83,6 +83,9 @@ package struct CasePersons {
 }
 
 extension AccountEvent {
+    /// True for the opening by a card of the inquiry or the search, false for that by a decision.
+    func isOfInquiry(_ type: AccountType) -> Bool { act == nil && !ends(type) }
+
     /// Returns the event for another person whom it means. It opens no entry, because that person has one.
     package func reaching(_ person: SubjectNumber) -> AccountEvent {
         var event = self

@@ -19,14 +19,15 @@ private final class Mentions<Source: SubjectSource>: SubjectSource {
     func members(of persons: [PersonGroup], changedBy changed: [KnownSubject]) throws -> [[SubjectNumber]] {
         var near = Set(changed.map(\.number))
         for one in changed { near.formUnion(try finder.neighbours(of: one)) }
-        for person in persons { near.formUnion(try neighbours(of: person)) }
+        near.formUnion(try neighbours(of: persons.flatMap(\.subjects)))
         let moving = try near.sorted().compactMap(mention)
         guard !moving.isEmpty else { return persons.map(\.subjects) }
         // A mention can have left any person to whom it is tied.
         var concerned = persons
         for one in changed + moving { concerned += try candidates(for: one) }
         var members = try Self.distinct(concerned).map { person in
-            try person.subjects + neighbours(of: person).sorted().filter { try host(of: $0) == person.subjects[0] }
+            let near = try neighbours(of: person.subjects).sorted()
+            return try person.subjects + near.filter { try host(of: $0) == person.subjects[0] }
         }
         var homeless = PersonFinder(self)
         members += try homeless.persons(changedBy: moving).map(\.subjects)
@@ -71,10 +72,11 @@ private final class Mentions<Source: SubjectSource>: SubjectSource {
         return Self.distinct(found)
     }
 
-    private func neighbours(of person: PersonGroup) throws -> Set<SubjectNumber> {
+    /// Reads each tie once, because thousands of namesakes can share it.
+    private func neighbours(of group: [SubjectNumber]) throws -> Set<SubjectNumber> {
         var found: Set<SubjectNumber> = []
         var ties: Set<PersonTie> = []
-        for number in person.subjects {
+        for number in group {
             guard let member = try finder.subject(number) else { continue }
             found.formUnion(member.same)
             for tie in member.said.ties where ties.insert(tie).inserted { found.formUnion(try subjects(with: tie)) }

@@ -89,6 +89,41 @@ package struct PersonFinder<Source: SubjectSource> {
         return try found.sorted { $0.key < $1.key }.map { try self.person($0.value) }
     }
 
+    /// Returns true if a new subject only adds to many namesakes, each with a number of their own. It is then a person
+    /// alone, changes no other person and raises no question.
+    ///
+    /// Two earlier subjects prove this. They are alike to it (`AlikeSubjects`), so they have had every effect on others
+    /// that it can have. The source need only list the first subjects of each tie.
+    ///
+    /// - Parameter isWitness: returns true for an earlier subject that is not destroyed, and not tied to a death.
+    package mutating func isFurtherNamesake(
+        _ number: SubjectNumber, isWitness: (SubjectNumber) throws -> Bool
+    ) throws -> Bool {
+        guard let own = try subject(number), let said = try withoutOwnNumber(own), let tie = said.ties.first
+        else { return false }
+        let bearers = try said.ties.map { try subjects(with: $0) }
+        guard bearers.allSatisfy({ $0.count > Self.maxRelated }) else { return false }
+        var witnesses = 0
+        for other in try subjects(with: tie) where witnesses < 2 && other != number {
+            guard bearers.allSatisfy({ $0.contains(other) }), let known = try subject(other),
+                try withoutOwnNumber(known) == said, try source.person(of: other) == [other], try isWitness(other)
+            else { continue }
+            witnesses += 1
+        }
+        return try witnesses == 2 && related(to: PersonGroup([own])).isEmpty
+    }
+
+    /// Returns the statement without its number. Nil if another subject has the number, or if the subject has no
+    /// number, or has a paper, a death or a ruling. No tie shows who shares the digits of a paper.
+    private mutating func withoutOwnNumber(_ subject: KnownSubject) throws -> StatedIdentity? {
+        var said = subject.said
+        guard let number = said.number, said.papers.isEmpty, said.paperDigits.isEmpty, said.death == nil,
+            subject.same.isEmpty, subject.others.isEmpty, try subjects(with: .number(number)) == [subject.number]
+        else { return nil }
+        said.number = nil
+        return said
+    }
+
     // MARK: Ties
 
     /// Returns the subject and all that are tied to it, directly or through others.

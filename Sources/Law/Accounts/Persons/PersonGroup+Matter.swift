@@ -26,6 +26,9 @@ extension PersonGroup {
         return isNamed && isIdentified && !isContradicted && !isUnproven ? .clear : .doubtful
     }
 
+    /// True if a decision about the other person can mean this one, clearly or in doubt.
+    package func mayBeMeant(by other: PersonGroup) -> Bool { other.fit(self) != .none }
+
     private var hasProof: Bool { !numbers.isEmpty || !papers.isEmpty }
 
     private func isExchanged(_ other: PersonGroup) -> Bool {
