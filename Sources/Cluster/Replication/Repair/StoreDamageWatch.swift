@@ -49,6 +49,18 @@ package final class StoreDamageWatch: Sendable {
 
     // MARK: At the start
 
+    /// Returns the order of an earlier run, if the repair is still due and another member can send a copy.
+    package func dueRepair() throws(NodeError) -> StoreRepairOrder? {
+        guard try StoreRepairOrder.due(in: directory) != nil else { return nil }
+        // The last run can have ended while it installed the snapshot.
+        _ = try NodeError.translated(StagedStore(directory).carryOutPlan())
+        // A recovery can have made this node the only voter.
+        if let log = try? StoredState(ofLogIn: directory, owner: configuration.owner), !hasCopies(in: log.membership) {
+            try StoreRepairOrder.end(in: directory)
+        }
+        return try StoreRepairOrder.due(in: directory)
+    }
+
     /// Runs the code that opens the store, and notes the damage for which it fails.
     package func opening<Parts>(_ open: () throws(StorageError) -> Parts) throws(StorageError) -> Parts {
         do throws(StorageError) {
@@ -120,9 +132,13 @@ package final class StoreDamageWatch: Sendable {
         return true
     }
 
-    private func follow(_ membership: Membership) {
+    private func hasCopies(in membership: Membership) -> Bool {
         let own = ReplicaID(UInt64(configuration.author))
-        let hasCopies = membership.isMember(own) && !membership.isSoleVoter(own)
+        return membership.isMember(own) && !membership.isSoleVoter(own)
+    }
+
+    private func follow(_ membership: Membership) {
+        let hasCopies = hasCopies(in: membership)
         state.withLock { state in
             state.hasCopies = hasCopies
             state.store?.stopApplyingAtDamage(hasCopies)

@@ -1,5 +1,5 @@
 import CentreState
-import Consensus
+package import Consensus
 package import Contract
 package import Logging
 package import NodeBase

@@ -1,6 +1,7 @@
 import Foundation
+import Glibc
 package import NodeBase
-package import Storage
+import Storage
 
 /// Content of `store.damage`: the order to replace a damaged store by a Raft snapshot, and the count of recent repairs.
 ///

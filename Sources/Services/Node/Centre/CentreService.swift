@@ -96,7 +96,6 @@ final class CentreService: SignalledNode {
         self.peers = peers
         let staging = StagedStore(files.directory)
         restart = CentreRestart(staging: staging, stopping: stopping)
-        try RecoveryBar.check(files.directory)
         let place = CentreDirectoryTrust(directory: files.directory, configuration: configuration)
         try place.check()
         // Before the first write, because the remains of an earlier run may have filled the disk.
