@@ -1,6 +1,8 @@
 import Accounts
+import Foundation
 import Law
 import Records
+import Roles
 import Storage
 import StoreBase
 import StoreFixtures

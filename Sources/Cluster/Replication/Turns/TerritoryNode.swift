@@ -226,7 +226,7 @@ package actor TerritoryNode: EventLoopActor {
             for effect in turn.effectsAfterCommit { carryOut { () throws(StorageError) in try release(effect) } }
             if !turn.storesNothing { Instruments.note(turn: .now - begun, commit: committed) }
         } catch {
-            guard !isStored, (error as? StorageError)?.isPageDamage == true, inputs.contains(where: \.isDownlink) else {
+            guard !isStored, error.isPageDamage, inputs.contains(where: \.isDownlink) else {
                 return fail(error, inputs: inputs, before: before)
             }
             logger.error("the node stores nothing more from the centre until it is repaired: \(error)")

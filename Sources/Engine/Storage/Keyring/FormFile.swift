@@ -40,7 +40,7 @@ package final class FormFile: Sendable {
     ) throws(StorageError) -> Result {
         try file.withLock { held throws(StorageError) -> Result in
             do throws(StorageError) {
-                let file = try held ?? open()
+                let file = if let held { held } else { try open() }
                 held = file
                 if let finding = file.damage { throw finding }
                 return try body(file)
