@@ -3,6 +3,7 @@ import Consensus
 import Contract
 import NodeBase
 import Replication
+import Roles
 
 extension MemberOperations {
     /// Names the members and territories that report files without page checksums.
