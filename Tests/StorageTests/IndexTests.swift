@@ -205,7 +205,7 @@ import Vault
         #expect(changed > 0)
         let damaged = try open(scratch)
         let error = #expect(throws: StorageError.self) { try damaged.known([middle]) }
-        #expect("\(try #require(error))".contains("is not what was written. No answer used this part."))
+        #expect("\(try #require(error))".contains(/is not what was written.*\. No answer used this part/))
         #expect(throws: StorageError.self, "the node learns of it also if a query found the damage") {
             try damaged.work()
         }
