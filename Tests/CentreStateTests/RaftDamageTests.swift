@@ -82,6 +82,32 @@ struct RaftDamageTests {
         } throws: { "\($0)".contains("the Raft log from entry 4 to entry 5 is not what was written") }
     }
 
+    /// The files keep entries that the log has dropped, and a start does not need them.
+    @Test func damageIsNamedInEverySegment() throws {
+        let fixture = try RaftLogFixture(segmentBytes: 400)
+        for number in 1...12 as ClosedRange<UInt8> { try fixture.write([.proposal([number])]) }
+        try fixture.write([.nothing], compact: 1)
+        try fixture.log.close()
+        func damagedFiles() throws -> [String] {
+            try RaftStore(folder: fixture.path, owner: RaftLogFixture.owner, applied: 13, use: .readOnly).damagedFiles
+        }
+        #expect(try damagedFiles().isEmpty)
+        let segments = try fixture.segments
+        #expect(segments.count > 2)
+        for name in segments + ["tag"] {
+            let url = URL(fileURLWithPath: fixture.path + "/" + name)
+            let intact = try Data(contentsOf: url)
+            // The header of the first frame, and its records.
+            for place in [9, 100] where place < intact.count {
+                var bytes = intact
+                bytes[place] ^= 1
+                try bytes.write(to: url)
+                #expect(try damagedFiles() == [name], "byte \(place)")
+            }
+            try intact.write(to: url)
+        }
+    }
+
     /// The header of the frame still holds the vote.
     @Test func aDamagedLastEntryThatIsAppliedIsCutAway() throws {
         let (fixture, end) = try stopped()
