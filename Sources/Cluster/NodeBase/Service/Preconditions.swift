@@ -1,3 +1,5 @@
+import Contract
+
 /// Checks that must still pass when a request commits an administrative operation.
 ///
 /// A request waits between its checks and its commit: for a password hash, a quorum or the applier. Another request can

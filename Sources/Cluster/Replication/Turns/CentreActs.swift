@@ -66,11 +66,26 @@ package struct CentreActs: Sendable {
     private func commitAfterTrial(_ acts: [OwnAct]) async throws(NodeError) -> [OwnOutcome] {
         guard try await isReadyForTrial() else { return acts.map { _ in .notLeading } }
         // An access entry records something that has happened, so no later change can make it wrong.
-        let isConditional = acts.contains { if case .control = $0 { true } else { false } }
-        return try await node.trials.commitIfApplicable(acts) { () async throws(NodeError) -> [OwnOutcome] in
-            if isConditional, try await !checkPreconditions() { return acts.map { _ in .notLeading } }
-            return await node.act(acts).value()
+        let isConditional = !Preconditions.isEmpty && acts.allSatisfy { if case .control = $0 { true } else { false } }
+        return try await node.trials.runAlone { () async throws(NodeError) -> [OwnOutcome] in
+            let tried = try await node.trials.outcomes(of: acts)
+            guard isConditional else { return await node.act(acts).value() }
+            guard try await checkPreconditions() else { return acts.map { _ in .notLeading } }
+            return await propose(acts, exceptRefusedIn: tried)
         }
+    }
+
+    /// Proposes the operations that their dry run has not refused. The audit log would list the others as done.
+    private func propose(_ acts: [OwnAct], exceptRefusedIn tried: [OwnOutcome]) async -> [OwnOutcome] {
+        guard tried.count == acts.count else { return await node.act(acts).value() }
+        let places = tried.indices.filter { if case .refused = tried[$0] { false } else { true } }
+        guard !places.isEmpty else { return tried }
+        let results = await node.act(places.map { acts[$0] }).value()
+        // A node that stops returns no outcomes.
+        guard results.count == places.count else { return [] }
+        var outcomes = tried
+        for (place, result) in zip(places, results) { outcomes[place] = result }
+        return outcomes
     }
 
     /// Submits a membership change or a leadership transfer, in one order with all other administrative operations.

@@ -33,16 +33,6 @@ final class ProposalDryRuns: Sendable {
         return try await body()
     }
 
-    /// Dry-runs the operations, and then calls `commit`. Throws if they cannot be applied.
-    func commitIfApplicable(
-        _ acts: [OwnAct], _ commit: () async throws(NodeError) -> [OwnOutcome]
-    ) async throws(NodeError) -> [OwnOutcome] {
-        try await runAlone { () async throws(NodeError) in
-            _ = try await outcomes(of: acts)
-            return try await commit()
-        }
-    }
-
     /// Returns the outcomes that the operations would have now. Throws if they cannot be applied.
     func outcomes(of acts: [OwnAct]) async throws(NodeError) -> [OwnOutcome] {
         switch await trial(of: acts) {

@@ -82,7 +82,12 @@ package struct OfficeOperations {
         if continuesClosing {
             for seat in seats where seat.isCutOff { try await acts.commit(.resumed, of: seat, officer: caller.officer) }
         } else {
-            try await commit([.control(.territory(entry))])
+            let check: Preconditions.Check = { () throws(NodeError) in
+                try requireUnchanged(seats, by: change, isClosed: isClosed)
+            }
+            try await Preconditions.holding(check) { () async throws(NodeError) in
+                try await commit([.control(.territory(entry))])
+            }
         }
         outcome.isDone = true
         if verb == .closing {
@@ -121,6 +126,17 @@ package struct OfficeOperations {
             guard !seats.isEmpty, ContinuousClock.now < deadline, !Task.isCancelled else { return seats.map(\.name) }
             try? await Task.sleep(for: .milliseconds(100))
         }
+    }
+
+    /// Throws if the change would now close other nodes than planned, or cut off entries that they have registered since.
+    private func requireUnchanged(_ planned: [CentreSeat], by change: BodyChangeRequest, isClosed: Bool)
+        throws(NodeError)
+    {
+        guard change.verb == .retire || change.verb == .reseat else { return }
+        let seats = try seatsClosed(by: change, among: NodeError.translated(store.seats()))
+        guard seats.map(\.author) == planned.map(\.author) else { throw .outdatedPlan }
+        guard change.verb == .reseat else { return }
+        try requireDelivered(consequences(of: change, for: seats, isClosed: isClosed).closes, by: change)
     }
 
     private func seatsClosed(by change: BodyChangeRequest, among all: [CentreSeat]) throws(NodeError) -> [CentreSeat] {
