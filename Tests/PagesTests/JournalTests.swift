@@ -57,7 +57,7 @@ struct JournalTests {
     @Test(arguments: [
         "node.started", "node.seated", "node.reseated.rebuilt", "member.certified", "member.listens", "level.raised",
         "bundle.rekeyed", "centre.recovered", "territory.added", "access.refused", "inspection.released",
-        "member.drain", "head.signed", "head.cosigned", "head.refused",
+        "member.drain", "member.transfer-failed", "head.signed", "head.cosigned", "head.refused",
     ])
     func actionsOfNodesHaveNames(action: String) throws {
         let names = try Language.allCases.map { AuditLogActions.name(action, try words($0).visit) }

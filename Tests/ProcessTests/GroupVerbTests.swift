@@ -30,7 +30,7 @@ extension ProcessTests {
             #expect(would.output.contains("failures tolerated 1"), "\(would)")
             #expect(try group.leader() === leader)
             let himself = try leader.run(["centre", "member", "transfer", leader.name])
-            #expect(himself.status == 1 && himself.errors.contains("leads already"), "\(himself)")
+            #expect(himself.status == 0 && himself.output.contains("leads already"), "\(himself)")
             let done = try leader.done(["centre", "member", "transfer", "\(try number(heir.name, group))"])
             #expect(done.output.contains("\(heir.name) leads"), "\(done)")
             try untilTrue("the heir leads") { try group.leader() === heir }
@@ -72,6 +72,16 @@ extension ProcessTests {
             #expect(try roles(group)[old.name] == "removed")
             let again = try group.leader().run(["centre", "member", "add", old.name])
             #expect(again.status == 1 && again.errors.contains("can never become a member"), "\(again)")
+
+            // A follower reports the removal of its leader, although that leader stops.
+            let last = try group.leader()
+            let asked = try #require(group.nodes.first { $0 !== last && $0 !== old })
+            let removal = ["centre", "member", "remove", last.name]
+            #expect(try asked.json(removal)["changed"].flag == true)
+            try untilTrue("another node leads") { try group.leader() !== last }
+            #expect(try group.leader().json(removal)["changed"].flag == false)
+            let audited = try group.leader().json(["journal", "show", "--limit", "100"]).list
+            #expect(audited.count { $0["action"].text == "member.remove" } == 1)
         }
 
         @Test func whatWouldLoseTheQuorumIsRefusedUntilTheSentenceIsTyped() throws {
@@ -85,7 +95,7 @@ extension ProcessTests {
             }
             let remove = ["centre", "member", "remove", up.name]
             let dry = try leader.run(remove + ["--dry-run"])
-            #expect(dry.status == 0 && dry.output.contains("warning: of the 2 voters after the change"), "\(dry)")
+            #expect(dry.status == 1 && dry.errors.contains("of the 2 voters after the change"), "\(dry)")
             let refused = try leader.run(remove)
             #expect(refused.status == 1 && refused.errors.contains("--force-unsafe"), "\(refused)")
             let mistyped = try leader.run(remove + ["--force-unsafe", "yes"])

@@ -193,7 +193,7 @@ extension ProcessTests {
             let serials = all.compactMap { Int($0.number.split(separator: "/").last ?? "") }
             #expect(serials.count { $0 > 1_000_000 } == 40, "only new documents have numbers after the gap")
             let again = try ruin.left.run(["centre", "recover", "go-on"])
-            #expect(again.status == 1 && again.errors.contains("waits for no territory"), "\(again)")
+            #expect(again.status == 0 && again.output.contains("waits for no territory"), "\(again)")
         }
 
         @Test func nodesOfTheGroupThatWasGivenUpNeverSpeakForTheCentreAgain() throws {
