@@ -53,6 +53,8 @@ struct TwoOfficeTests {
         let edition = nodes.node.catalogue.newest
         try await nodes.register(cards: ["IN-1", "IN-5", "IN-2"].map { try #require(edition.kind($0)).example })
         let lines = try await nodes.service.records(RecordFilter(limit: 9)).records
+        let opening = BodyChangeRequest(verb: .add, territory: "KZ-75", isDryRun: false, act: act)
+        _ = try await nodes.service.bodies.changeBody(opening, caller: officer)
         func holders(afterMoving cards: [RecordListAnswer.Line]) async throws -> Set<[String]> {
             let request = RecordTransferRequest(
                 numbers: cards.map(\.provisional), to: "KZ-75", isReleasing: true, isDryRun: true, act: act)

@@ -52,6 +52,7 @@ final class BackupHouse {
         let trial = try restored.run(words + ["--dry-run"])
         #expect(trial.status == 0 && !FileManager.default.fileExists(atPath: restored.directory), "\(trial)")
         _ = try restored.done(words)
+        #expect(try restored.done(words).errors.contains("restored there already"))
         // A restored node answers at once, because it need not make its search index again.
         #expect(FileManager.default.fileExists(atPath: restored.directory + "/index.sqlite"))
         return restored

@@ -78,6 +78,7 @@ extension ProcessTests {
             try centre.start()
             let reseat = try centre.run(["territory", "reseat", "KZ-75"] + Self.act)
             #expect(reseat.status == 1 && reseat.errors.contains("--force-unsafe"), "\(reseat)")
+            #expect(try centre.run(["territory", "reseat", "KZ-75", "--dry-run"] + Self.act).status == 1)
             let retire = ["territory", "retire", "kz-75"] + Self.act
             #expect(try centre.run(retire + ["--successor", "KZ-57", "--dry-run"]).status == 1)
             #expect(try centre.json(retire)["awaited"].list.count == 1)

@@ -43,7 +43,9 @@ extension ProcessTests {
             try TestFile.write(Array(lists.replacing(last, with: Self.index + last).utf8), to: file)
             let enact = ["catalogue", "enact", folder, "--act", "5", "--date", "2027-12-01", "--basis", "law"]
             _ = try centre.done(enact)
-            if from <= "2028-01-12" { #expect(try centre.run(enact).errors.contains("already enacted by order 5")) }
+            #expect(try centre.done(enact).errors.contains("in effect already"))
+            let other = enact.map { $0 == "5" ? "6" : $0 }
+            if from <= "2028-01-12" { #expect(try centre.run(other).errors.contains("already enacted by order 5")) }
             try untilTrue("the office has the finding", tries: 600) { try isMarked(wrong, at: office) }
             #expect(try isMarked(wrong, at: centre) && !isMarked(right, at: centre))
             let late = try register("39-3", "1.00")

@@ -1,0 +1,86 @@
+import Contract
+import Law
+import Records
+import Replication
+import StoreBase
+import Testing
+import Transport
+
+@testable import Admin
+@testable import Node
+@testable import NodeBase
+
+/// Repeats of administrative requests, at a centre in this process.
+@Suite(.serialized, .timeLimit(.minutes(5)))
+struct RepeatedRequestTests {
+    private let act = ActFields(number: "1-o", date: SystemClock.today.text, basis: "order")
+
+    private func office(
+        _ verb: BodyChangeRequest.Verb, _ code: String, successor: String? = nil, name: String? = nil
+    ) -> BodyChangeRequest {
+        BodyChangeRequest(verb: verb, territory: code, successor: successor, name: name, isDryRun: false, act: act)
+    }
+
+    private func officer(role: String) -> OfficerChangeRequest {
+        OfficerChangeRequest(
+            verb: "add", login: "dana", name: "Dana", post: "clerk", body: "Police", role: role, territory: "kz 75",
+            act: act)
+    }
+
+    @Test func aChangeThatIsInEffectSucceedsAndAConflictingOneIsRefused() async throws {
+        let centre = try await BadPeerTests.Centre()
+        func ask(_ operation: Contract.Operation, _ request: any ContractValue) async throws -> JSONValue {
+            let caller = BadPeerTests.Centre.operatorsOwn
+            return try await centre.node.ask(
+                ServiceCall(operation, names: ["code": "POL"], body: request.bytes, caller: caller))
+        }
+        func twice(_ operation: Contract.Operation, _ request: any ContractValue) async throws {
+            #expect(try await ask(operation, request)["repeat"] == nil, "\(request)")
+            let again = try await ask(operation, request)
+            #expect(again["repeat"] == .bool(true), "\(request)")
+            #expect((again["password"] ?? .null) == .null)
+        }
+        try await twice(.changeBody, office(.add, "KZ-62", name: "Ulytau"))
+        await #expect(throws: NodeError.self) { try await ask(.changeBody, office(.add, "kz-62", name: "Other")) }
+        try await twice(.changeBody, office(.add, "MIL"))
+        try await twice(.changeBody, office(.retire, "mil", successor: "KZ 62"))
+        for successor in [nil, "KZ-75"] {
+            await #expect(throws: NodeError.self) {
+                try await ask(.changeBody, office(.retire, "MIL", successor: successor))
+            }
+        }
+        try await twice(.changeConfig, ConfigRequest(requiresArticlePrefix: true, act: act))
+        let sender = JSONValue.members([
+            "code": .string("POL"), "act": .string(act.number), "date": .string(act.date), "basis": .string(act.basis),
+        ])
+        try await twice(.registerSender, SenderRegisterRequest(json: sender))
+        try await twice(.revokeSender, SenderRevokeRequest(certificateID: nil, registration: true, act: act))
+        try await twice(.changeOfficer, officer(role: "registrar"))
+        await #expect(throws: NodeError.self) { try await ask(.changeOfficer, officer(role: "analyst")) }
+        try await twice(.changeOfficer, OfficerChangeRequest(verb: "disable", login: "dana", act: act))
+        try await centre.close()
+    }
+
+    @Test func everyFilterRefusesAnUnknownTerritory() async throws {
+        let centre = try await BadPeerTests.Centre()
+        for operation in Contract.Operation.all where operation.row.query.contains(where: { $0.name == "territory" }) {
+            let call = ServiceCall(operation, query: ["territory": "KZ-57"], caller: BadPeerTests.Centre.operatorsOwn)
+            let refusal = await #expect(throws: NodeError.self) { try await centre.node.ask(call) }
+            #expect(refusal?.sentence.contains("No territory KZ-57 is known") == true, "\(operation.id)")
+        }
+        try await centre.close()
+    }
+
+    @Test func noTokenOfAReplacedAuthorityIsIssued() async throws {
+        let centre = try await BadPeerTests.Centre()
+        let service = try #require(centre.node as? CentreService)
+        // The node lacks the new authority's key, so it never restarts.
+        let next = try AuthorityKeys(after: service.authority, number: 1, lastAuthor: 1)
+        let change = AuthorityChange(number: 1, key: try X509File(der: next.certificates[0]).key, refused: [])
+        try await service.decisions.decide(
+            [.authorityReplaced(change)], ActRequest(act), BadPeerTests.Centre.operatorsOwn)
+        let refusal = await #expect(throws: NodeError.self) { try await centre.token() }
+        #expect(refusal?.sentence.contains("No token was issued") == true)
+        try await centre.close()
+    }
+}
