@@ -1,4 +1,5 @@
 import Consensus
+import NodeBase
 import Transport
 import Wire
 

@@ -1,6 +1,7 @@
 import CentreState
 import Consensus
 import Contract
+import Foundation
 package import Logging
 package import NodeBase
 import Records
