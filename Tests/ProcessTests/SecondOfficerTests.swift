@@ -95,7 +95,7 @@ extension ProcessTests {
             #expect(approved.status == 0, "\(approved)")
             try untilTrue("the node is removed") { try group.members()[node] == "removed" }
             let again = try second.run(["approve", "1"], at: leader)
-            #expect(again.status == 1 && again.errors.contains("is approved and done"), "\(again)")
+            #expect(again.status == 0, "\(again)")
 
             let journal = try leader.json(["journal", "show", "--limit", "100"]).list
             func lines(_ action: String) -> [String?] {

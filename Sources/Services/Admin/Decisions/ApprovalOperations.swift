@@ -90,7 +90,8 @@ package struct ApprovalOperations {
     /// True if the present state exempts the request from approval, whoever asks.
     private func isWaived(_ call: ServiceCall) throws(NodeError) -> Bool {
         if [.registerSender, .closeSender].contains(call.operation) { return !law.current.isOn(.requiresLoadApproval) }
-        return try call.operation == .issueToken && !officers.tokens.opensPresentData(call.request())
+        guard call.operation == .issueToken else { return false }
+        return try !officers.tokens.opensPresentData(call.request())
     }
 
     /// Throws if the officer of a running request was disabled, or if its exemption from approval has ended.

@@ -1,8 +1,8 @@
 import CentreState
-import Contract
+package import Contract
 import Law
-import NodeBase
-import Records
+package import NodeBase
+package import Records
 import Storage
 import StoreBase
 import TerritoryShard
