@@ -36,9 +36,7 @@ extension RecordMerge {
     /// The fields in which a sender's correction without a date has replaced another correction. It can be the older
     /// one. A later correction that states the field ends the doubt.
     package var fieldsOfUnknownOrder: [FieldNumber] {
-        let corrections = documents.filter { $0.source.act == .correct && changesRecord($0) }
-        guard corrections.dropFirst().contains(where: { $0.marks == nil }) else { return [] }
-        let openers = openers
+        guard corrections.hasUndatedSuccessor else { return [] }
         var (written, doubted): ([FieldNumber: Set<Value>], Set<FieldNumber>) = ([:], [])
         for correction in documents where correction.source.act == .correct {
             if correction.marks?.isWholeCard == true { doubted = [] }
@@ -55,14 +53,6 @@ extension RecordMerge {
             }
         }
         return doubted.sorted()
-    }
-
-    /// True if the author of each correction saw the one before it.
-    var isSequential: Bool {
-        let corrections = documents.filter { $0.source.act == .correct }
-        return zip(corrections, corrections.dropFirst()).allSatisfy { earlier, later in
-            later.marks == nil ? later.source.stamp > earlier.source.stamp : later.refers(to: [earlier.source.at])
-        }
     }
 
     /// Returns an amendment, the openings, and the entries that the amendment refers to, directly or through others.
@@ -92,11 +82,32 @@ extension RecordMerge {
     }
 }
 
+/// Properties of a record's corrections, in causal order.
+struct CorrectionSequence {
+    /// True if the author of each correction saw the one before it.
+    private(set) var isSequential = true
+    /// True if a correction without marks has changed the record after another one did.
+    private(set) var hasUndatedSuccessor = false
+    private var last: RecordState.Source?
+    private var hasChange = false
+
+    mutating func add(_ correction: RecordMerge.Document, changesRecord: Bool) {
+        let isUndated = correction.marks == nil
+        if let last, isSequential {
+            isSequential = isUndated ? correction.source.stamp > last.stamp : correction.refers(to: [last.at])
+        }
+        last = correction.source
+        guard changesRecord else { return }
+        if hasChange, isUndated { hasUndatedSuccessor = true }
+        hasChange = true
+    }
+}
+
 extension RecordMerge.Document {
     /// The date of an amendment. Without marks it is the day of arrival, which is the latest possible date.
     fileprivate var day: Day { marks?.day ?? Day(milliseconds: source.stamp.milliseconds) }
 
-    fileprivate func refers(to entries: Set<LogAddress>) -> Bool {
+    func refers(to entries: Set<LogAddress>) -> Bool {
         writes.contains { $0.replaces.contains { entries.contains($0.at) } }
     }
 }

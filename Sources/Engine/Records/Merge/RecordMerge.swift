@@ -2,6 +2,8 @@ package import Basics
 
 /// The merge of a record's documents (design, "Merge"). In addition to the union in `RecordState`, it counts a retried
 /// document once and detects the conflicts that involve a removal or a cancellation.
+///
+/// The merge folds the documents in causal order. `init` and `append` share the step, so their results are equal.
 package struct RecordMerge: Sendable {
     package struct Document: Sendable {
         package var source: RecordState.Source
@@ -47,30 +49,70 @@ package struct RecordMerge: Sendable {
     }
 
     /// The documents without retries. Each follows the documents whose values it replaces.
-    let documents: [Document]
+    private(set) var documents: [Document] = []
     let shape: @Sendable (FieldNumber) -> Shape
+    /// The senders that have opened the record.
+    let openers: Set<Substring>
+    private let openingCount: Int
+    private var retries: Retries
+    private var current: CurrentValues
+    private var forks = FieldForks()
+    private(set) var statements = OpenStatements()
+    private(set) var corrections = CorrectionSequence()
 
     package init(_ documents: [Document], shape: @escaping @Sendable (FieldNumber) -> Shape) {
-        self.documents = Retries.removed(from: documents) { shape($0) == .note }
+        var retries = Retries()
+        let counted = retries.removed(from: documents) { shape($0) == .note }
+        let openings = counted.prefix(while: \.source.opens)
         self.shape = shape
+        self.retries = retries
+        openers = Set(openings.map(\.sender))
+        openingCount = openings.count
+        current = CurrentValues(openings: openings)
+        for document in counted { fold(document) }
+    }
+
+    /// Adds an amendment that follows all documents, at a cost that does not depend on their number.
+    ///
+    /// - Returns: false if the document can change the order or the meaning of others. The merge is then unchanged,
+    ///   and the caller must make a new one.
+    package mutating func append(_ document: Document) -> Bool {
+        guard let counted = retries.append(document) else { return false }
+        fold(counted)
+        return true
+    }
+
+    private mutating func fold(_ document: Document) {
+        let position = documents.count
+        documents.append(document)
+        forks.add(document, at: position)
+        if document.source.opens { return }
+        current.apply(document)
+        statements.add(document, at: position, isOfOpener: openers.contains(document.sender), shape: shape)
+        if document.source.act == .correct { corrections.add(document, changesRecord: changesRecord(document)) }
     }
 
     package var view: RecordView {
-        var state = RecordState()
-        for document in documents { state.apply(document.source, clear: document.writes, opened: []) }
-        var view = state.view { shape($0) != .single }
-        let amendments = documents.filter { !$0.source.opens }
-        let removals = amendments.count > 1 ? amendments.flatMap(\.writes).filter { $0.value == nil } : []
-        let withRemovals = Set(removals.map(\.field))
-        for (place, field) in view.fields.enumerated() where withRemovals.contains(field.field) {
-            view.fields[place] = FieldEdits(of: field.field, in: documents).marking(field, as: shape(field.field))
+        var view = current.view { shape($0) != .single }
+        for place in view.fields.indices where documents.count > openingCount + 1 {
+            let field = view.fields[place].field
+            guard let amendments = forks.amendments(of: field) else { continue }
+            let edits = FieldEdits(of: field, in: Array(documents[..<openingCount]) + amendments.map { documents[$0] })
+            view.fields[place] = edits.marking(view.fields[place], as: shape(field))
         }
         markStatements(in: &view)
         return view
     }
 
-    /// The senders that have opened the record.
-    var openers: Set<Substring> { Set(documents.filter(\.source.opens).map(\.sender)) }
+    /// Returns the shown values, with only the first values of each note field. Each correction adds notes.
+    package func shownValues(notes limit: Int) -> [FieldValue] {
+        var view = view
+        for place in view.fields.indices where view.fields[place].versions.count > limit {
+            guard shape(view.fields[place].field) == .note else { continue }
+            view.fields[place].versions = Array(view.fields[place].versions.prefix(limit))
+        }
+        return view.shownValues
+    }
 
     /// Returns false for the fields that describe a document.
     func isOfRecord(_ field: FieldNumber) -> Bool { field != RecordField.cancelled && shape(field) != .note }

@@ -123,7 +123,7 @@ extension RecordState.Written {
 extension Array {
     /// Returns the first position whose element is not before the wanted one, in an ascending array. Appending is the
     /// fastest case.
-    fileprivate func insertionPoint(isBefore: (Element) -> Bool) -> Int {
+    func insertionPoint(isBefore: (Element) -> Bool) -> Int {
         guard let last, !isBefore(last) else { return count }
         var low = 0
         var high = count - 1

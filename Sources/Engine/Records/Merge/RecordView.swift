@@ -104,9 +104,19 @@ package struct FieldState: Hashable, Sendable {
 
     package var distinctValues: [Value] {
         var found: [Value] = []
-        for version in versions where !found.contains(version.value) { found.append(version.value) }
+        guard versions.count > Self.mostCompared else {
+            for version in versions where !found.contains(version.value) { found.append(version.value) }
+            return found
+        }
+        var known: Set<Value> = []
+        for version in versions where version.value != found.last && known.insert(version.value).inserted {
+            found.append(version.value)
+        }
         return found
     }
+
+    /// Number of values up to which comparing all pairs is faster than hashing.
+    private static let mostCompared = 16
 }
 
 /// The content that an entry has given to a field in a discrepancy: a value, a whole list, or nothing.
@@ -140,26 +150,31 @@ package struct FieldVersion: Hashable, Sendable {
     }
 }
 
+extension RecordView {
+    /// - Parameter current: the current values in ascending order of fields, then dots.
+    init(opening: LogAddress?, current: [(FieldNumber, [FieldVersion])], _ isSet: (FieldNumber) -> Bool) {
+        self.init(opening: opening, fields: [], cancellations: [])
+        for (field, versions) in current {
+            if field == RecordField.cancelled {
+                cancellations = versions
+            } else if isSet(field) {
+                fields.append(FieldState(field: field, isSet: true, versions: versions))
+            } else {
+                let ranked = versions.count == 1 ? versions : versions.sorted { $0.precedes($1) }
+                fields.append(FieldState(field: field, isSet: false, versions: ranked))
+            }
+        }
+    }
+}
+
 extension RecordState {
     /// Returns the record for display. `isSet` says which fields are sets in the catalogue.
     package func view(isSet: (FieldNumber) -> Bool) -> RecordView {
-        let opening = sources.first(where: \.opens)?.at
-        var view = RecordView(opening: opening, fields: [], cancellations: [])
-        for (field, versions) in currentByField() {
-            if field == RecordField.cancelled {
-                view.cancellations = versions
-            } else if isSet(field) {
-                view.fields.append(FieldState(field: field, isSet: true, versions: versions))
-            } else {
-                let ranked = versions.count == 1 ? versions : versions.sorted { $0.precedes($1) }
-                view.fields.append(FieldState(field: field, isSet: false, versions: ranked))
-            }
-        }
-        return view
+        RecordView(opening: sources.first(where: \.opens)?.at, current: currentByField(), isSet)
     }
 
     /// Returns the current values in ascending order of fields, then dots.
-    private func currentByField() -> [(FieldNumber, [FieldVersion])] {
+    func currentByField() -> [(FieldNumber, [FieldVersion])] {
         var result: [(FieldNumber, [FieldVersion])] = []
         let current = current()
         var ordered = current.indices.sorted {
@@ -189,16 +204,17 @@ extension RecordState {
 
     /// Returns the written values that have not been replaced, ascending by dot.
     private func current() -> [Written] {
-        if sources.lazy.filter(\.opens).count > 1 { return currentAcrossOpenings() }
-        if replaced.isEmpty { return written }
-        let replacedDots = Set(replaced)
-        return written.filter { !replacedDots.contains($0.dot) }
+        let aliases = aliases
+        if replaced.isEmpty, aliases.isEmpty { return written }
+        let replacedDots = Set(replaced.map { aliases[$0] ?? $0 })
+        return written.filter { aliases[$0.dot] == nil && !replacedDots.contains($0.dot) }
     }
 
-    /// Returns the current values of a record with several openings: one document that arrived through several
-    /// territories. Equal values of a field in these openings count as one value. It has the smallest of their dots,
-    /// and replacing one of the dots replaces the value.
-    private func currentAcrossOpenings() -> [Written] {
+    /// The dot that counts for each value that several openings repeat. A document that arrived through several
+    /// territories has several openings. Equal values of a field in these openings count as one value. It has the
+    /// smallest of their dots, and replacing one of the dots replaces the value.
+    var aliases: [Dot: Dot] {
+        guard sources.count(where: \.opens) > 1 else { return [:] }
         struct Statement: Hashable {
             var field: FieldNumber
             var value: Value
@@ -220,8 +236,7 @@ extension RecordState {
             let statement = Statement(field: one.field, value: one.value, repetition: repetition)
             if let earlier = first[statement] { alias[one.dot] = earlier } else { first[statement] = one.dot }
         }
-        let replacedDots = Set(replaced.map { alias[$0] ?? $0 })
-        return written.filter { alias[$0.dot] == nil && !replacedDots.contains($0.dot) }
+        return alias
     }
 }
 

@@ -7,13 +7,21 @@ import Basics
 struct Retries {
     typealias Document = RecordMerge.Document
 
-    private var kept: [Document] = []
     private var dots: [Dot: [Dot]] = [:]
     private var entries: [LogAddress: LogAddress] = [:]
+    /// Names of all documents, and the addresses that they refer to.
+    private var names: Set<String> = []
+    private var referred: Set<LogAddress> = []
+    /// The amendment with the greatest stamp.
+    private var latest: RecordState.Source?
+    /// True if amendments refer to each other, so that they have no causal order.
+    private var hasCycle = false
 
-    static func removed(from documents: [Document], isNote: (FieldNumber) -> Bool) -> [Document] {
+    /// Returns the documents that count, in causal order. Call it once, before `append`.
+    mutating func removed(from documents: [Document], isNote: (FieldNumber) -> Bool) -> [Document] {
         let ordered = inCausalOrder(documents)
-        guard Set(documents.map(\.name)).count < documents.count else { return ordered }
+        for document in documents { remember(document) }
+        guard names.count < documents.count else { return ordered }
         let values = documents.valuesByDot
         // Two serialisations of one document have different digests, but write and remove the same values.
         func effect(_ document: Document) -> [Set<FieldValue>] {
@@ -24,25 +32,50 @@ struct Retries {
             let written = writes.compactMap { write in write.value.map { FieldValue(field: write.field, value: $0) } }
             return [Set(written), Set(removed)]
         }
-        var retries = Retries()
+        var kept: [Document] = []
+        var keptByName: [String: [Document]] = [:]
         for document in ordered {
-            let first = retries.kept.first { other in
-                other.name == document.name && other.source.act == document.source.act
+            let first = keptByName[document.name]?.first { other in
+                other.source.act == document.source.act
                     && (document.source.opens || other.digest != nil && other.digest == document.digest
                         || effect(other) == effect(document))
             }
-            if let first { retries.add(document, repeating: first) } else { retries.kept.append(document) }
+            if let first {
+                add(document, repeating: first, to: &kept)
+            } else {
+                kept.append(document)
+                keptByName[document.name, default: []].append(document)
+            }
         }
-        return retries.kept.map(retries.redirected)
+        return kept.map { redirected($0) }
     }
 
-    private mutating func add(_ copy: Document, repeating first: Document) {
+    /// Returns a document as it counts, if `removed` would put it last and return the others unchanged. That is so for
+    /// an amendment with a new name and the greatest stamp, to which no document refers. Returns nil for any other.
+    mutating func append(_ document: Document) -> Document? {
+        let source = document.source
+        guard !source.opens, !hasCycle, !names.contains(document.name), !referred.contains(source.at),
+            !document.refers(to: [source.at]), latest.map({ ($0.stamp, $0.at) < (source.stamp, source.at) }) ?? true
+        else { return nil }
+        remember(document)
+        latest = source
+        return dots.isEmpty && entries.isEmpty ? document : redirected(document)
+    }
+
+    private mutating func remember(_ document: Document) {
+        names.insert(document.name)
+        for write in document.writes {
+            for dot in write.replaces { referred.insert(dot.at) }
+        }
+    }
+
+    private mutating func add(_ copy: Document, repeating first: Document, to kept: inout [Document]) {
         var rest = copy
         rest.writes = []
         for write in copy.writes {
             // A whole card omits a value that an earlier document has written, if its node has that document.
-            let holder = ([first] + kept.reversed()).first { $0.writes.contains(where: write.hasEqualValue) }
-            if let holder {
+            func holds(_ document: Document) -> Bool { document.writes.contains(where: write.hasEqualValue) }
+            if let holder = holds(first) ? first : kept.last(where: holds) {
                 dots[copy.dot(write)] = holder.writes.filter(write.hasEqualValue).map(holder.dot)
             } else {
                 rest.writes.append(write)
@@ -65,15 +98,17 @@ struct Retries {
 
     /// Orders openings by address, then amendments by stamp. An amendment follows the entries that it refers to, even
     /// if its author's clock was behind.
-    private static func inCausalOrder(_ documents: [Document]) -> [Document] {
+    private mutating func inCausalOrder(_ documents: [Document]) -> [Document] {
         var ordered = documents.filter(\.source.opens).sorted { $0.source.at < $1.source.at }
         var waiting = documents.filter { !$0.source.opens }
             .sorted { ($0.source.stamp, $0.source.at) > ($1.source.stamp, $1.source.at) }
         var addresses = Set(waiting.map(\.source.at))
+        latest = waiting.first?.source
         while !waiting.isEmpty {
             let ready = waiting.lastIndex { document in
                 !document.writes.contains { $0.replaces.contains { addresses.contains($0.at) } }
             }
+            if ready == nil { hasCycle = true }
             let next = waiting.remove(at: ready ?? waiting.count - 1)
             addresses.remove(next.source.at)
             ordered.append(next)

@@ -22,6 +22,7 @@ extension RecordMerge {
             for write in writes {
                 let removed = write.replaces.compactMap { values[$0] }
                 let isWhole = shape(write.field) == .single || write.isStatementMark
+                guard isWhole || !removed.isEmpty else { continue }
                 stated[write.field]?.removeAll { isWhole || removed.contains($0.value) }
             }
             for write in writes {
@@ -34,12 +35,11 @@ extension RecordMerge {
 
     /// Adds the omissions and the contradicted repetitions that no later correction has settled.
     func markStatements(in view: inout RecordView) {
-        guard documents.contains(where: { $0.marks != nil }) else { return }
-        let (openers, isSequential) = (openers, isSequential)
-        for statement in documents where statement.source.act == .correct {
+        let isSequential = corrections.isSequential
+        for position in statements.positions(isSequential: isSequential) {
+            let statement = documents[position]
             guard let marks = statement.marks else { continue }
             let mayHaveRivals = !isSequential && (marks.isWholeCard || !marks.lists.isEmpty)
-            guard mayHaveRivals || !marks.omitted.isEmpty, openers.contains(statement.sender) else { continue }
             let following = entries(following: [statement])
             let later = documents.filter { following.contains($0.source.at) && $0.source.at != statement.source.at }
             var contents = Dictionary(marks.omitted.map { ($0, [FieldVersion]()) }) { first, _ in first }
@@ -47,7 +47,7 @@ extension RecordMerge {
             {
                 contents.merge(contradicted(statement, following: following)) { omitted, _ in omitted }
             }
-            for (field, versions) in contents where !later.contains(where: { settles($0, field) }) {
+            for (field, versions) in contents where !later.contains(where: { $0.settles(field, as: shape(field)) }) {
                 add(versions, statedBy: statement, to: field, in: &view)
             }
         }
@@ -71,13 +71,6 @@ extension RecordMerge {
             if Set(versions.map(\.value)) != Set((rivalling[field] ?? []).map(\.value)) { contents[field] = versions }
         }
         return contents
-    }
-
-    /// Returns true if a correction gives a field its whole content.
-    private func settles(_ correction: Document, _ field: FieldNumber) -> Bool {
-        guard shape(field) != .single else { return correction.changes(field) }
-        return correction.marks?.lists.contains(field) == true
-            || correction.writes.contains { $0.field == field && $0.isStatementMark }
     }
 
     /// Adds the stated content as a candidate, unless the field has it already.
@@ -108,6 +101,12 @@ extension RecordMerge {
 }
 
 extension RecordMerge.Document {
+    /// Returns true if this correction gives a field its whole content.
+    func settles(_ field: FieldNumber, as shape: RecordMerge.Shape) -> Bool {
+        guard shape != .single else { return changes(field) }
+        return marks?.lists.contains(field) == true || writes.contains { $0.field == field && $0.isStatementMark }
+    }
+
     fileprivate func changes(_ field: FieldNumber) -> Bool { writes.contains { $0.field == field } }
 
     fileprivate func statesAll(of field: FieldNumber) -> Bool {
