@@ -24,7 +24,7 @@ package struct AccountRecord: Sendable {
 }
 
 /// Values of a record before a correction.
-package struct ReplacedVersion: Sendable {
+package struct ReplacedVersion: Equatable, Sendable {
     package var values: Values
     /// Stamp of the entry that gave the record these values.
     package var from: Stamp

@@ -125,6 +125,9 @@ package struct AccountRules: Sendable {
         return awaiting
     }
 
+    /// Returns the edition whose rules give the claims of a record.
+    package func edition(of record: AccountRecord) -> Edition { catalogue.edition(on: record.accounted) }
+
     /// Returns the account type whose rules apply to entries of this day.
     package func type(_ code: String, on day: Day) -> AccountType? {
         let edition = catalogue.edition(on: day)
@@ -194,17 +197,17 @@ package struct AccountRules: Sendable {
     /// Returns the claims of a record. An entry that an earlier version of the record opened, and the present one does
     /// not, is cancelled: it was given out under a number, so it does not disappear.
     ///
-    /// - Parameter former: earlier versions of the record, oldest first.
-    package func claims(of record: AccountRecord, former: [ReplacedVersion]) -> [AccountClaim] {
+    /// - Parameters:
+    ///   - former: earlier versions of the record, oldest first.
+    ///   - opened: the result of `openingClaims` for each of them.
+    package func claims(of record: AccountRecord, former: [ReplacedVersion], opened: [[AccountClaim]]) -> [AccountClaim]
+    {
         var claims = claims(of: record)
         guard let last = former.last else { return claims }
         for place in claims.indices where claims[place].effect == .open { claims[place].opened = last.until }
-        var earlier = record
-        earlier.slots = slots(of: record)
-        for version in former.reversed() {
-            earlier.values = version.values
+        for (version, opening) in zip(former, opened).reversed() {
             var withdrawn: [AccountClaim] = []
-            for var claim in self.claims(of: earlier) where claim.effect == .open {
+            for var claim in opening {
                 let later = claims.indices.filter {
                     claims[$0].effect == .open && claims[$0].scope.type == claim.scope.type
                 }
@@ -222,9 +225,16 @@ package struct AccountRules: Sendable {
                 }
                 withdrawn.append(claim)
             }
-            claims = withdrawn + claims
+            claims.insert(contentsOf: withdrawn, at: 0)
         }
         return claims
+    }
+
+    /// Returns the claims by which an earlier version opened entries. The record's own values and slots are not read.
+    package func openingClaims(of record: AccountRecord, in version: Values) -> [AccountClaim] {
+        var earlier = record
+        (earlier.values, earlier.slots) = (version, slots(of: record))
+        return claims(of: earlier).filter { $0.effect == .open }
     }
 
     /// Returns all slots whose persons the rules read. The present version can lack a person whom a former one named.
