@@ -60,6 +60,26 @@ struct MembershipPlanTests {
         #expect(throws: NodeError.self) { try Self.plan(.replace, ["centre-5", "centre-4"], done) }
     }
 
+    @Test func aRepeatedRemovalOrDemotionNeedsNoStep() throws {
+        let done = Self.group(voters: [1, 2])
+        #expect(try Self.plan(.remove, ["centre-3"], done).steps.isEmpty)
+        #expect(try Self.plan(.demote, ["centre-4"], done).steps.isEmpty)
+        #expect(try Self.plan(.remove, ["centre-3", "centre-4", "centre-5"], done).steps == [.remove(4), .retire(5)])
+        #expect(throws: NodeError.self) { try Self.plan(.remove, ["centre-9"], done) }
+        #expect(throws: NodeError.self) { try Self.plan(.demote, ["centre-3"], done) }
+    }
+
+    @Test func aWaitingRequestIsBoundToItsVotersAndNodes() throws {
+        let request = MemberChangeRequest(verb: .replace, nodes: ["centre-3", "centre-5"], isDryRun: false, force: "")
+        let basis = MembershipBasis(text: MembershipBasis(request, Self.group()).text)
+        let (grown, shrunk) = (Membership(voters: [1, 2, 3], learners: [4, 5]), Membership(voters: [1, 3]))
+        try basis.require([.remove(3), .promote(5)], in: grown)
+        try basis.require([], in: shrunk)
+        #expect(throws: NodeError.self) { try basis.require([.remove(3), .promote(5)], in: shrunk) }
+        #expect(throws: NodeError.self, "another node has the name now") { try basis.require([.promote(6)], in: grown) }
+        #expect(throws: NodeError.self) { try MembershipBasis(text: "").require([.remove(3)], in: grown) }
+    }
+
     /// Prepares a replacement of centre-3 by the joined node centre-5, and returns the resulting learners.
     private static func prepare(
         _ group: Knowledge, running: Set<ReplicaID>

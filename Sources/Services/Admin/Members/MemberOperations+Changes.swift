@@ -6,6 +6,7 @@ import Records
 import Replication
 import Roles
 import Storage
+import Wire
 
 /// Changes of the members. Each one is checked when it arrives, again directly before its proposal, and by Raft.
 extension MemberOperations {
