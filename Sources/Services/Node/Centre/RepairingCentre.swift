@@ -88,6 +88,7 @@ extension RepairingCentre {
 
     /// Lets the request reach its handler, which refuses it unless it is about this node.
     func requireSecondOfficer(for call: ServiceCall, role: OfficerRole) async throws(NodeError) {}
+    func requireStillPermitted(_ call: ServiceCall, secondOfficer role: OfficerRole?) throws(NodeError) {}
     func requireCurrentOfficers() throws(NodeError) { throw .repairingStore }
     func forward(_ request: [UInt8]) async throws(NodeError) -> [UInt8] { throw .repairingStore }
     func clusterStatus() async throws(NodeError) -> ClusterStatusAnswer { throw .repairingStore }
