@@ -1,4 +1,5 @@
 import Consensus
+import Foundation
 import NodeBase
 import Storage
 import TestSupport
