@@ -1,6 +1,7 @@
 import CentreState
 import Contract
 import Law
+import LegalServices
 import Records
 import Replication
 import Roles
@@ -90,7 +91,7 @@ struct DryRunPropertyTests {
         let (store, law) = (nodes.service.store, nodes.service.law.current)
         var lines: [String] = try store.bodies().map { "\($0.code) \($0.closedBy ?? "") \($0.successor)" }
         lines += try store.seats().map { "\($0.cap) \($0.closed)" }
-        lines += law.personal.matters.map { "\($0.key) \($0.value.state)" }.sorted()
+        lines += (0...law.personal.next).map { law.personal.matters[$0]?.state.rawValue ?? "" }
         lines += law.resources.values.map(\.url).sorted()
         lines += Setting.allCases.map { "\(law.isOn($0))" }
         lines.append("\(nodes.service.node.published.isDraining)")
