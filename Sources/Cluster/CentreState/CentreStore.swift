@@ -29,6 +29,8 @@ package final class CentreStore: Sendable {
     let blind: BlindIndexKey
     let opening: any BlockDecryptor
     let recent = Mutex(RecentRecords())
+    /// Empty while a transaction has the cache.
+    private let largeCases = Mutex(LargeCases())
     /// Anchors of some records that this process could not open in full (`UnreadableRecords`).
     let seenUnread = Mutex<Set<Int64>>([])
     /// The first records of which a read could not decode an entry.
@@ -483,10 +485,16 @@ package final class CentreStore: Sendable {
             var (recordChange, documents): (Int64, Int64) = (0, 0)
             var entryChanges: OpenEntryCounts.Tally?
             var upgrade = upgradeRow
+            var cases = LargeCases()
             let (applied, indexing, names, table, law, sums) = try file.transaction(synced: false, mark: last) {
                 connection in
                 let work = try CentreApply(store: self, connection: connection)
+                work.largeCases = largeCases.withLock { held in
+                    defer { held = LargeCases() }
+                    return held
+                }
                 let applied = try work.perform(entries) { try more() }
+                cases = work.largeCases
                 if let damage = damageThatStopsApplying { throw damage }
                 last = applied.entries.last?.mark.index.number
                 (recordChange, documents) = (work.recordChange, work.confirmedDocuments)
@@ -497,6 +505,7 @@ package final class CentreStore: Sendable {
                 if !changes.isEmpty { WatchUpdate(store: self).beginCommit(of: changes) }
                 return (applied, work.indexing, work.preparer.names, work.likeness.table, work.changedLaw, work.sums)
             }
+            largeCases.withLock { $0 = cases }
             storedUpgrade.withLock { $0 = upgrade }
             recordCount.add(recordChange, applied: last)
             documentCount.add(documents, applied: last)

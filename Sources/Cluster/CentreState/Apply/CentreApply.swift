@@ -58,6 +58,8 @@ final class CentreApply {
     var confirmedDocuments: Int64 = 0
     /// Open register entries that this transaction has inserted, less those that it has deleted.
     var entryChanges = OpenEntryCounts.Tally()
+    /// Code that changes events without `AccountWork` must empty this cache.
+    var largeCases = LargeCases()
     var judging = PendingRuleChecks()
     var likeness = LikenessChanges()
     var tree: MerkleTreeRows
@@ -133,6 +135,7 @@ final class CentreApply {
         preparer.adopt(law)
         // They were prepared by the former law.
         newCards = [:]
+        largeCases = LargeCases()
         // New rules may need fields that the cached records lack.
         if hasNewRules { store.recent.withLock { $0.forget() } }
     }

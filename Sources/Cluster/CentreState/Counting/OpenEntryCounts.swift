@@ -38,15 +38,12 @@ final class OpenEntryCounts: Sendable {
             }
         }
 
-        /// Adds the stored entries of a scope, or subtracts them with the factor -1.
-        mutating func add(_ scope: AccountScope, times factor: Int64, _ connection: Connection) throws {
-            let select = try connection.statement(
-                "SELECT until FROM account WHERE type = ? AND scope = ? AND +is_ended = 0")
-            select.bind(scope.type, scope.key)
-            defer { select.reset() }
-            while try select.next() {
-                counts[Group(type: scope.type, until: select.optionalInteger(0)), default: 0] += factor
+        mutating func replace(_ former: [StoredAccount], by present: [StoredAccount]) {
+            func group(_ entry: StoredAccount) -> Group {
+                Group(type: entry.scope.type, until: entry.until.map { Int64($0.number) })
             }
+            for entry in former where !entry.isEnded { counts[group(entry), default: 0] -= 1 }
+            for entry in present where !entry.isEnded { counts[group(entry), default: 0] += 1 }
         }
 
         fileprivate mutating func add(_ other: Tally, times factor: Int64 = 1) {

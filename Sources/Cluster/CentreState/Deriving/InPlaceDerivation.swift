@@ -237,6 +237,7 @@ struct InPlaceDerivation: ApplyComponent {
             apply.counters.set(Counter.notesChanges, 1)
         }
         let scopes = try events.storeNext(of: types, limit: Self.scopeLimit)
+        apply.largeCases = LargeCases()
         let former = try scopes.map(entries)
         for scope in scopes { try apply.accounts.derive(scope) }
         for (scope, before) in zip(scopes, former) {

@@ -10,8 +10,11 @@ extension NationalRuleEvaluator {
     ///
     /// - Parameters:
     ///   - scope: the scope, with its number in clear if the caller knows it.
-    ///   - hasOthers: false if the scope has always had one person, so that no decision can mean another.
-    func noteTestsOfMatter(_ scope: AccountScope, events: [AccountEvent], hasOthers: Bool) throws {
+    ///   - strangers: persons of decisions whose meaning can have changed, ascending.
+    ///   - records: returns the records with an event about a person in the scope.
+    func noteTestsOfMatter(
+        _ scope: AccountScope, strangers: [SubjectNumber], records: (SubjectNumber) throws -> [Int64]
+    ) throws {
         guard let tests = law.meaningTests[scope.type] else { return }
         if scope.key.hasPrefix("#"), WrittenNumbers.isNumber(scope.key) {
             // A search has no event in its case, so only the index leads to it.
@@ -21,10 +24,8 @@ extension NationalRuleEvaluator {
                 for anchor in found.sorted().prefix(CentreLimits.awaitingRecords) { note(tests, of: Int64(anchor)) }
             }
         }
-        guard hasOthers else { return }
-        let matter = apply.matters()
-        for person in matter.strangers(in: events).prefix(CentreLimits.awaitingRecords) {
-            for anchor in try matter.records(about: person, in: apply.sealed(scope)) {
+        for person in strangers.prefix(CentreLimits.awaitingRecords) {
+            for anchor in try records(person) {
                 let kind = try apply.standing(anchor)?.kind
                 note(tests.filter { $0.kind == kind }, of: anchor)
             }

@@ -56,8 +56,10 @@ extension NationalRuleEvaluator {
     /// Notes the tests of records that were accepted after this one and look for earlier records. Such a record may
     /// have been judged already, because the log with this one arrived late.
     ///
-    /// - Parameter isNew: true if the record has the greatest number.
-    func noteTestsOfLaterRecords(affectedBy record: DescribedRecord, isNew: Bool = false) throws {
+    /// - Parameter new: anchor and subjects of the record if it has the greatest number.
+    func noteTestsOfLaterRecords(
+        affectedBy record: DescribedRecord, asNew new: (anchor: Int64, subjects: [UInt16: SubjectNumber])? = nil
+    ) throws {
         guard record.isCounted, record.isOpened, !record.isCancelled else { return }
         let context = ConditionContext(edition: record.judgingEdition, received: today)
         // The record's own tests mostly ask for the same keys.
@@ -67,18 +69,37 @@ extension NationalRuleEvaluator {
                 let key = search.key, let text = record.values.text(key.other),
                 let path = record.judgingEdition.kind(test.kind)?.field(key.own)?.path
             else { continue }
+            // A test about one person does not find the cards of the others in the case.
+            var related: Set<Int64>?
+            if let new, search.subject != nil {
+                related = try records(of: test.kind, about: new.subjects)?.subtracting([new.anchor])
+            }
+            if related?.isEmpty ?? false { continue }
             // The greater number decides which of two cards with one time is the later.
-            let first = record.accepted.milliseconds + (test.holdsAnything && !isNew ? 0 : 1)
+            let first = record.accepted.milliseconds + (test.holdsAnything && new == nil ? 0 : 1)
             for other in view.records(kind: test.kind, keyPath: path, text: text)
             where (test.isLasting || other.acceptedMilliseconds >= first)
                 && !(test.holdsAnything && other.document == record.document && other.sender == record.sender)
             {
-                guard let known = try apply.known(RecordID(name: other.name)) else { continue }
+                guard let known = try apply.known(RecordID(name: other.name)),
+                    related?.contains(known.opening.packed) ?? true
+                else { continue }
                 apply.judging.again.insert(
                     PendingRuleChecks.Key(anchor: known.opening.packed, code: test.code, path: test.path))
             }
         }
         if let failure = view.failure { throw failure }
+    }
+
+    /// Returns the records of a kind about the persons of these subjects; nil if there are too many cards to tell.
+    private func records(of kind: String, about subjects: [UInt16: SubjectNumber]) throws -> Set<Int64>? {
+        var found: Set<Int64> = []
+        for subject in try apply.compared(Set(subjects.values)) {
+            let cards = try apply.kindsOfRecords(of: subject)
+            guard cards.count < CentreLimits.nationRecords else { return nil }
+            for card in cards where card.kind == kind { found.insert(card.anchor) }
+        }
+        return found
     }
 
     /// Notes the tests that wait for accounts of these subjects.

@@ -87,7 +87,7 @@ struct NationalRuleEvaluator: ApplyComponent {
                 isAmended: at.packed != anchor)
             store.recent.withLock { $0.keep(seen, at: anchor) }
         }
-        try noteTestsOfLaterRecords(affectedBy: record, isNew: previous == nil)
+        try noteTestsOfLaterRecords(affectedBy: record, asNew: previous == nil ? (anchor, subjects) : nil)
         let plan = record.judgingEdition.nationPlan(of: record.kind.code)
         if !plan.absence.isEmpty {
             apply.judging.came[anchor] = PendingRuleChecks.Came(

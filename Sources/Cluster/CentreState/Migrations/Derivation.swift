@@ -101,6 +101,7 @@ struct Derivation: ApplyComponent {
 
     private func replaceTables() throws {
         try ShadowTables(connection: connection).replacePresent()
+        apply.largeCases = LargeCases()
         try apply.pastRows.restart()
         apply.factNotes.noteEverything()
         try apply.feedChanges.restart()

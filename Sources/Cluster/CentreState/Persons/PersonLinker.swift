@@ -110,8 +110,8 @@ struct PersonLinker: ApplyComponent {
         try grouping.settle(Set(subjects.values).sorted(), by: nil)
     }
 
-    /// True if these subjects of a new record are new, too, and no tie leads to anybody else. Each is then a person of
-    /// its own, as its row says from the beginning, and no other person changes.
+    /// True if these subjects of a new record are new, too, and no tie leads to anybody else, or only to many
+    /// namesakes. Each is then a person of its own, as its row says from the beginning, and no other person changes.
     ///
     /// - Parameter last: last subject before the record.
     private func areAlone(
@@ -125,11 +125,33 @@ struct PersonLinker: ApplyComponent {
             // The row must tell of a death.
             guard subject > last, let stated = party?.stated, stated.said?.death == nil else { return false }
             // The first key is that of the subject itself.
-            return try stated.keys[1..<stated.tieCount].allSatisfy { tie in
-                try apply.values(of: tie).allSatisfy { $0 == subject.number }
+            let hasNoTie = try stated.keys[1..<stated.tieCount].allSatisfy { tie in
+                try apply.indexing.values(of: tie).allSatisfy { try $0 == subject.number || isErased($0) }
             }
+            return try hasNoTie || isFurtherNamesake(subject, after: last)
         }
     }
+
+    /// Number of subjects of each tie among which a new namesake looks for its like.
+    private static let comparedNamesakes = 64
+
+    private func isFurtherNamesake(_ subject: SubjectNumber, after last: SubjectNumber) throws -> Bool {
+        // During a derivation, stored persons can still follow former keys.
+        guard law.persons == .present, try !apply.inPlaceDerivation.isRunning() else { return false }
+        let rows = SubjectRows(connection: connection, set: set, blind: store.blind) { tie in
+            var first: [UInt64] = []
+            for value in try apply.indexing.values(of: tie) where first.count < Self.comparedNamesakes {
+                if try !isErased(value) { first.append(value) }
+            }
+            return first
+        }
+        var finder = PersonFinder(rows)
+        return try finder.isFurtherNamesake(subject) { other in
+            try other <= last && rows.place(of: other).map { $0.matter == nil && !$0.isBesideDeath } ?? false
+        }
+    }
+
+    private func isErased(_ subject: UInt64) throws -> Bool { try store.withoutErased([subject], connection).isEmpty }
 
     /// Lets decisions of officials hold for the persons of a corrected card. Returns the subjects whose persons can
     /// have changed.

@@ -208,15 +208,25 @@ final class NationalRecordView: NationView {
     /// Returns the records that count, by ascending confirmed number, so that every voter finds the same ones.
     ///
     /// - Parameters:
+    ///   - anchors: ascending.
     ///   - key: field and text by which the index found the records. The index also keeps former values, so an amended
     ///     record is compared again.
     ///   - newest: true to keep the newest records if there are too many, false to keep the first.
     private func nation(
         _ anchors: [Int64], kind: String, having key: (path: String, text: String)? = nil, newest: Bool = false
     ) throws -> [NationRecord] {
-        var wanted = try anchors.compactMap { try held($0, ofKind: kind) }
-        if wanted.count > 1 { wanted.sort { $0.number.packed < $1.number.packed } }
         let limit = CentreLimits.nationRecords
+        var wanted: [ValidRecord] = []
+        var (author, taken): (AuthorNumber?, Int) = (nil, 0)
+        // The records of one log get their numbers in its order, so a large case costs only its first ones.
+        for anchor in newest ? anchors.reversed() : anchors {
+            let own = LogAddress(packed: anchor).author
+            if own != author { (author, taken) = (own, 0) }
+            guard taken < limit, let held = try held(anchor, ofKind: kind) else { continue }
+            wanted.append(held)
+            taken += 1
+        }
+        if wanted.count > 1 { wanted.sort { $0.number.packed < $1.number.packed } }
         return try (newest ? wanted.suffix(limit) : wanted.prefix(limit)).compactMap { held in
             guard let record = try (held.recent ?? seen(held.anchor)).flatMap(shown) else { return nil }
             if let key, held.isAmended, !has(record, key.path, key.text) { return nil }

@@ -91,6 +91,24 @@ struct AccountRows {
         return events
     }
 
+    private static let eventColumns = "part, effect, state, subject, day, until, year, serial, stamp, cancelled, act"
+
+    func events(of record: Int64, in scope: AccountScope) throws -> [AccountEvent] {
+        try connection.rows(
+            "SELECT \(Self.eventColumns) FROM account_event WHERE type = ? AND scope = ? AND record = ? ORDER BY part",
+            scope.type, scope.key, record
+        ) { try event($0, in: scope) }
+    }
+
+    func eventsByRecord(of scope: AccountScope) throws -> [Int64: [AccountEvent]] {
+        let select = try connection.statement(
+            "SELECT \(Self.eventColumns), record FROM account_event WHERE type = ? AND scope = ? ORDER BY record, part")
+        select.bind(scope.type, scope.key)
+        var events: [Int64: [AccountEvent]] = [:]
+        while try select.next() { events[select.integer(11), default: []].append(try event(select, in: scope)) }
+        return events
+    }
+
     /// Returns the event in the current row of a statement. The first columns must be those of `selectEvents`.
     func event(_ row: Statement, in scope: AccountScope) throws -> AccountEvent {
         guard let effect = AccountEvent.Effect(rawValue: UInt8(truncatingIfNeeded: row.integer(1))) else {
@@ -110,9 +128,29 @@ struct AccountRows {
             isCancelled: row.integer(9) != 0, act: row.optionalInteger(10).map { Day(Int32($0)) })
     }
 
+    func entries(of scope: AccountScope, in set: TableSet) throws -> [StoredAccount] {
+        let select = try connection.statement(
+            "SELECT \(CentreAccounts.columns) FROM \(set.name("account")) WHERE type = ? AND scope = ?")
+        select.bind(scope.type, scope.key)
+        return try CentreAccounts.all(select)
+    }
+
+    func entry(of subject: SubjectNumber?, in scope: AccountScope) throws -> StoredAccount? {
+        let select = try connection.statement(CentreAccounts.select + " WHERE type = ? AND scope = ? AND subject = ?")
+        select.bind(scope.type, scope.key, Self.column(subject))
+        return try CentreAccounts.all(select).first
+    }
+
+    /// Returns the value of the column `account.subject`.
+    static func column(_ subject: SubjectNumber?) -> Int64 { subject.map { Int64($0.number) } ?? nobody }
+
+    func delete(_ entry: StoredAccount, _ row: Statement) throws {
+        try row.run(entry.scope.type, entry.scope.key, Self.column(entry.subject))
+    }
+
     func insert(_ entry: AccountEntry, _ row: Statement) throws {
         try row.run(
-            entry.scope.type, entry.scope.key, entry.subject.map { Int64($0.number) } ?? Self.nobody,
+            entry.scope.type, entry.scope.key, Self.column(entry.subject),
             Int64(entry.number.serial.year), Int64(entry.number.serial.serial), Int64(entry.number.part), entry.state,
             entry.isEnded, Int64(entry.opened.number), entry.ended.map { Int64($0.number) },
             entry.until.map { Int64($0.number) }, entry.isConflict)

@@ -21,6 +21,12 @@ struct AccountTerritoryIndex: ApplyComponent {
         try apply.statements[.insertPlaces, in: set].run(scope.type, scope.key)
     }
 
+    /// Indexes one stored entry.
+    func add(_ entry: AccountEntry) throws {
+        try connection.statement(CentreSQL.insertPlaces.text + " AND subject = ?")
+            .run(entry.scope.type, entry.scope.key, AccountRows.column(entry.subject))
+    }
+
     /// Deletes the rows of a scope that has lost its last entry.
     func remove(_ scope: AccountScope) throws {
         guard statements.sets == [.present] else { return }

@@ -14,6 +14,17 @@ struct AccountWork: ApplyComponent {
     /// Code of the task that derives a record again on the day of its next pending event.
     static let pendingCode = "pending"
 
+    /// Result of replacing the events of a record.
+    private struct Replaced {
+        /// Scopes that must be derived again.
+        var scopes: Set<AccountScope> = []
+        /// The parts that suffice in large cases.
+        var parts: [AccountScope: LargeCaseWork.Part] = [:]
+        /// Subjects whose entries can change.
+        var subjects: Set<SubjectNumber> = []
+        var events: [AccountEvent] = []
+    }
+
     /// Replaces the account events of a record, and derives every scope again that has or had such an event.
     ///
     /// - Parameters:
@@ -25,13 +36,14 @@ struct AccountWork: ApplyComponent {
         formerScopes: [AccountScope], after last: SubjectNumber = SubjectNumber(.max)
     ) throws {
         let isNew = last < SubjectNumber(.max)
-        let (scopes, concerned, events) = try replaceEvents(
+        let replaced = try replaceEvents(
             record, anchor: anchor, number: number, subjects: subjects, formerScopes: formerScopes, isNew: isNew)
         let hadNoEvents = formerScopes.isEmpty && statements.sets == [.present]
-        for scope in scopes.sorted() {
-            try derive(scope, newEvents: hadNoEvents ? events.count { $0.scope == scope } : 0)
+        for scope in replaced.scopes.sorted() {
+            let newEvents = hadNoEvents ? replaced.events.count { $0.scope == scope } : 0
+            try derive(scope, newEvents: newEvents, only: replaced.parts[scope])
         }
-        let types = Set(scopes.map(\.type))
+        let (types, concerned) = (Set(replaced.scopes.map(\.type)), replaced.subjects)
         let known = concerned.filter { $0 <= last }
         if known.count < concerned.count {
             apply.judge.noteLastingTests(of: record.kind.code, anchor: anchor, types: types)
@@ -48,20 +60,6 @@ struct AccountWork: ApplyComponent {
     func deriveAgain(
         _ anchor: Int64, isRaised: Bool = false
     ) throws -> (stored: CentreReading.Record, record: DescribedRecord)? {
-        guard let found = try replaceStoredEvents(anchor, isRaised: isRaised) else { return nil }
-        for scope in found.scopes.sorted() { try derive(scope) }
-        if statements.sets.contains(.present) {
-            try apply.judge.noteTestsOfAccounts(types: Set(found.scopes.map(\.type)), of: found.subjects)
-        }
-        return (found.stored, found.record)
-    }
-
-    /// Writes the events of a stored record again. Returns nil if there is no such record.
-    func replaceStoredEvents(
-        _ anchor: Int64, isRaised: Bool = false
-    ) throws -> (
-        stored: CentreReading.Record, record: DescribedRecord, scopes: Set<AccountScope>, subjects: Set<SubjectNumber>
-    )? {
         let reading = apply.reading
         guard let stored = try reading.record(anchor), let record = try reading.describe(stored, apply.preparer)
         else { return nil }
@@ -76,21 +74,25 @@ struct AccountWork: ApplyComponent {
                         slots: []))
             }
         }
-        let (scopes, subjects, _) = try replaceEvents(
+        let replaced = try replaceEvents(
             record, anchor: anchor, number: stored.number, subjects: try apply.subjects(of: anchor),
             formerScopes: formerScopes)
-        return (stored, record, scopes, subjects)
+        for scope in replaced.scopes.sorted() { try derive(scope, only: replaced.parts[scope]) }
+        if statements.sets.contains(.present) {
+            try apply.judge.noteTestsOfAccounts(types: Set(replaced.scopes.map(\.type)), of: replaced.subjects)
+        }
+        return (stored, record)
     }
 
-    /// Replaces the account events of a record. Returns the scopes that must be derived again, and the subjects that
-    /// they may concern.
+    /// Replaces the account events of a record. The caller must derive the returned scopes before any other events
+    /// change.
     ///
     /// - Parameter isNew: true for a record that has just arrived.
     private func replaceEvents(
         _ record: DescribedRecord, anchor: Int64, number: Serial, subjects: [UInt16: SubjectNumber],
         formerScopes: [AccountScope], isNew: Bool = false
-    ) throws -> (scopes: Set<AccountScope>, subjects: Set<SubjectNumber>, events: [AccountEvent]) {
-        if record.claims.isEmpty && formerScopes.isEmpty { return ([], [], []) }
+    ) throws -> Replaced {
+        if record.claims.isEmpty && formerScopes.isEmpty { return Replaced() }
         var formerScopes = Set(formerScopes)
         let all = try events(of: record, anchor: anchor, number: number, subjects: subjects, isNew: isNew)
         if !isNew, try apply.inPlaceDerivation.isRunning() {
@@ -98,23 +100,29 @@ struct AccountWork: ApplyComponent {
             formerScopes.formUnion(all.map(\.scope))
             for scope in formerScopes { try StagedEvents(connection: connection).drop(anchor, in: apply.sealed(scope)) }
         }
+        let scopes = formerScopes.union(all.map(\.scope))
+        let parts = try LargeCaseWork(apply: apply).replacingEvents(of: anchor, in: scopes) {
+            try store(all, of: anchor, deletingFrom: formerScopes)
+        }
+        var concerned = Set(subjects.values).union(all.compactMap(\.concerns.subject))
+        for part in parts.values { concerned.formUnion(part.entries.compactMap(\.subject)) }
+        let namesNobody = all.contains { $0.concerns == .everyone }
+        if namesNobody || !formerScopes.isEmpty { concerned.formUnion(try persons(on: scopes.subtracting(parts.keys))) }
+        return Replaced(scopes: scopes, parts: parts, subjects: try apply.persons().members(of: concerned), events: all)
+    }
+
+    private func store(_ events: [AccountEvent], of anchor: Int64, deletingFrom scopes: Set<AccountScope>) throws {
         for set in statements.sets {
-            for scope in formerScopes {
+            for scope in scopes {
                 let delete = try statements[.deleteEvents, in: set]
                 try delete.run(scope.type, apply.sealed(scope).key, anchor)
             }
             let insert = try statements[.insertEvent, in: set]
-            for var event in all {
+            for var event in events {
                 event.scope = apply.sealed(event.scope)
                 try AccountRows(connection).insert(event, record: anchor, insert)
             }
         }
-        var concerned = Set(subjects.values)
-        for case .subject(let subject) in all.map(\.concerns) { concerned.insert(subject) }
-        let scopes = formerScopes.union(all.map(\.scope))
-        let namesNobody = all.contains { $0.concerns == .everyone }
-        if namesNobody || !formerScopes.isEmpty { concerned.formUnion(try persons(on: scopes)) }
-        return (scopes, try apply.persons().members(of: concerned), all)
     }
 
     /// Returns the subjects of all entries in these scopes. A card that ends a matter often names nobody.
@@ -161,6 +169,8 @@ struct AccountWork: ApplyComponent {
         let persons = apply.persons()
         let rows = AccountRows(connection)
         let slots = try rows.slots(of: anchor, subjects, persons, isNew: isNew)
+        // Many claims of one card ask for the same other cards.
+        let opened = opened ?? OpenedFollowUps()
         return try accountEvents(
             of: record.claims, basis: number, stamp: record.latest,
             isCancelled: record.isCancelled,
@@ -296,10 +306,16 @@ struct AccountWork: ApplyComponent {
 
     /// Derives the account entries of a scope from its events, in all sets that are written.
     ///
-    /// - Parameter newEvents: number of events just inserted for a record that had none. If the scope has no others, it
-    ///   has no account entries yet, so the delete is skipped.
-    func derive(_ scope: AccountScope, newEvents: Int = 0) throws {
-        for set in statements.sets { try CaseWork(apply: apply, set: set).derive(scope, newEvents: newEvents) }
+    /// - Parameters:
+    ///   - newEvents: number of events just inserted for a record that had none. If the scope has no others, it has no
+    ///     account entries yet, so none are read.
+    ///   - part: the entries that can have changed; nil for all.
+    func derive(_ scope: AccountScope, newEvents: Int = 0, only part: LargeCaseWork.Part? = nil) throws {
+        if let part {
+            try LargeCaseWork(apply: apply).derive(part, of: scope)
+        } else {
+            for set in statements.sets { try CaseWork(apply: apply, set: set).derive(scope, newEvents: newEvents) }
+        }
         if statements.sets.contains(.next) {
             // The rows that a `PersonDerivation` replaces have the numbers in clear.
             let sealed = apply.sealed(scope)

@@ -15,6 +15,8 @@ struct CaseReading {
     var set: TableSet = .present
     /// Set of the tables with the subjects.
     var personSet: TableSet = .present
+    /// Returns the cached events under a sealed key. They only save reads.
+    var cached: (String) -> IndexedMatter? = { _ in nil }
 
     var connection: Connection { reading.connection }
 
@@ -60,6 +62,11 @@ struct CaseReading {
     func meaning(of subject: SubjectNumber, person: SubjectNumber, in scope: AccountScope) throws
         -> CasePersons.Meaning
     {
+        if let matter = cached(scope.key), law.caseTypes.contains(scope.type),
+            !matter.hasCandidates(for: person, type: scope.type), try !hasKeptMeanings(under: scope.key)
+        {
+            return try unattached(among: matter.cancelledPersons(type: scope.type), fitting: person)
+        }
         let events = try events(of: scope)
         guard let type = type(of: events) else { return .nobody }
         var own = CasePersons()
@@ -75,10 +82,14 @@ struct CaseReading {
     /// Returns the mentions of a matter that fit a person. A cancelled card that also fits a namesake outside the
     /// matter is attached to neither, but within the matter it means this person.
     private func unattached(in events: [AccountEvent], fitting person: SubjectNumber) throws -> CasePersons.Meaning {
-        var subjects: Set<SubjectNumber> = []
-        for event in events where event.isCancelled {
-            if case .subject(let other) = event.concerns, other != person { subjects.insert(other) }
-        }
+        try unattached(among: Set(events.filter(\.isCancelled).compactMap(\.concerns.subject)), fitting: person)
+    }
+
+    /// - Parameter cancelled: persons of the cancelled events of a scope.
+    private func unattached(
+        among cancelled: Set<SubjectNumber>, fitting person: SubjectNumber
+    ) throws -> CasePersons.Meaning {
+        let subjects = cancelled.subtracting([person])
         let mentions = try subjects.sorted().prefix(CasePersons.maxPersons).compactMap(subjectRows.mention).filter {
             try subjectRows.place(of: $0.number)?.matter == nil
         }
@@ -160,32 +171,85 @@ struct CaseReading {
         /// A person with the subject of a further card.
         var asking: (person: SubjectNumber, subject: SubjectNumber)?
         var known: [SubjectNumber: PersonGroup] = [:]
+        /// Subjects of all persons of the matter; nil until one is needed.
+        var subjects: [SubjectNumber: Set<SubjectNumber>]?
 
         mutating func of(_ person: SubjectNumber) throws -> PersonGroup {
             if let group = known[person] { return group }
-            var subjects = Set(asking.flatMap { $0.person == person ? [$0.subject] : nil } ?? [])
-            for type in matter.types(of: scope) {
-                subjects.formUnion(try matter.subjects(of: person, in: AccountScope(type: type, key: scope.key)))
+            if subjects == nil {
+                subjects = try matter.subjects(in: matter.types(of: scope).map { .init(type: $0, key: scope.key) })
             }
-            // The days of other cards would make the result depend on cards outside the matter.
-            let group = PersonGroup(
-                try subjects.sorted().compactMap(matter.subjectRows.known).map {
-                    KnownSubject(number: $0.number, said: $0.said, others: $0.others)
-                })
+            var own = subjects?[person] ?? []
+            if let asking, asking.person == person { own.insert(asking.subject) }
+            let group = try matter.group(of: own)
             known[person] = group
             return group
         }
     }
 
-    func subjects(of person: SubjectNumber, in scope: AccountScope) throws -> [SubjectNumber] {
-        try connection.rows(
+    private func group(of subjects: Set<SubjectNumber>) throws -> PersonGroup {
+        // The days of other cards would make the result depend on cards outside the matter.
+        PersonGroup(
+            try subjects.sorted().compactMap(subjectRows.known).map {
+                KnownSubject(number: $0.number, said: $0.said, others: $0.others)
+            })
+    }
+
+    /// Returns the subjects by which the valid cards of some scopes describe each person.
+    func subjects(in scopes: [AccountScope]) throws -> [SubjectNumber: Set<SubjectNumber>] {
+        let select = try connection.statement(
             """
-            SELECT DISTINCT party.subject FROM \(set.name("account_event")) AS event
+            SELECT event.subject, party.subject FROM \(set.name("account_event")) AS event
             CROSS JOIN \(personSet.name("party")) AS party ON party.record = event.record
             CROSS JOIN \(personSet.name("subject")) AS own ON own.number = party.subject AND own.person = event.subject
-            WHERE event.type = ? AND event.scope = ? AND event.subject = ? AND event.cancelled = 0
-            """, scope.type, scope.key, Int64(person.number)
-        ) { SubjectNumber(UInt64($0.integer(0))) }
+            WHERE event.type = ? AND event.scope = ? AND event.cancelled = 0
+            """)
+        var found: [SubjectNumber: Set<SubjectNumber>] = [:]
+        for scope in scopes {
+            select.bind(scope.type, scope.key)
+            while try select.next() {
+                found[SubjectNumber(UInt64(select.integer(0))), default: []]
+                    .insert(SubjectNumber(UInt64(select.integer(1))))
+            }
+        }
+        return found
+    }
+
+    /// Returns true if a decision can mean another person in one of these pairs, with or without a new record.
+    func anyFit(
+        among partners: [SubjectNumber: [Set<SubjectNumber>]], in matter: IndexedMatter, adding anchor: Int64
+    ) throws -> Bool {
+        var known: [SubjectNumber: (before: PersonGroup, after: PersonGroup)] = [:]
+        func facts(_ person: SubjectNumber) throws -> (before: PersonGroup, after: PersonGroup) {
+            if let facts = known[person] { return facts }
+            let records = matter.records(about: person)
+            let earlier = try subjects(of: person, on: records.subtracting([anchor]))
+            let all = try earlier.union(subjects(of: person, on: records.intersection([anchor])))
+            let before = try group(of: earlier)
+            let facts = (before: before, after: all == earlier ? before : try group(of: all))
+            known[person] = facts
+            return facts
+        }
+        for (person, groups) in partners {
+            let own = try facts(person)
+            for partner in groups.joined() where partner != person {
+                let other = try facts(partner)
+                if own.before.mayBeMeant(by: other.before) || own.after.mayBeMeant(by: other.after) { return true }
+            }
+        }
+        return false
+    }
+
+    private func subjects(of person: SubjectNumber, on records: Set<Int64>) throws -> Set<SubjectNumber> {
+        let select = """
+            SELECT party.subject FROM \(personSet.name("party")) AS party
+            CROSS JOIN \(personSet.name("subject")) AS own ON own.number = party.subject AND own.person = ?2
+            WHERE party.record = ?1
+            """
+        return Set(
+            try records.flatMap { record in
+                try connection.rows(select, record, Int64(person.number)) { SubjectNumber(UInt64($0.integer(0))) }
+            })
     }
 }
 
@@ -196,15 +260,17 @@ extension AccountScope {
 
 extension CentreApply {
     func matters(in set: TableSet = .present) -> CaseReading {
-        CaseReading(reading: reading, law: law, preparer: { self.preparer }, set: set, personSet: persons().set)
+        CaseReading(
+            reading: reading, law: law, preparer: { self.preparer }, set: set, personSet: persons().set,
+            cached: { set == .present ? self.largeCases.matters[$0] : nil })
     }
 }
 
 extension CentreStore {
     /// Reads the matters of the last committed transaction.
     func matters(_ connection: Connection) -> CaseReading {
-        CaseReading(reading: CentreReading(store: self, connection: connection), law: law) {
-            self.preparer(salts: AuthorSalts())
-        }
+        CaseReading(
+            reading: CentreReading(store: self, connection: connection), law: law,
+            preparer: { self.preparer(salts: AuthorSalts()) })
     }
 }

@@ -30,19 +30,12 @@ struct CaseWork: ApplyComponent {
         let first = events.first { $0.concerns != .everyone }?.concerns
         let hasSeveral = isJudged && events.contains { $0.concerns != .everyone && $0.concerns != first }
         let changes = set == .present ? try apply.changesByRules() : nil
-        let before = hasSeveral || changes != nil ? try stored(in: sealed) : []
-        if set == .present { try apply.entryChanges.add(sealed, times: -1, connection) }
-        if newEvents == 0 || events.count != newEvents {
-            let delete = try statements[.deleteAccounts, in: set]
-            try delete.run(sealed.type, sealed.key)
-        }
+        let isFirst = newEvents != 0 && events.count == newEvents
+        let before = isFirst ? [] : try rows.entries(of: sealed, in: set)
         let entries = try apply.matters(in: set).entries(of: events)
-        for entry in entries { try rows.insert(entry, try statements[.insertAccount, in: set]) }
-        if set == .present { try apply.entryChanges.add(sealed, times: 1, connection) }
+        let changed = try replace(before, by: entries)
         if set == .present { apply.watchChanges.note(sealed, events: events, entries: entries) }
-        if let changes, before != Set(entries.map(StoredAccount.init)) {
-            try changes.note(sealed, from: Array(before), to: entries.map(StoredAccount.init))
-        }
+        if let changes, !changed.isEmpty { try changes.note(sealed, from: before, to: entries.map(StoredAccount.init)) }
         if !entries.isEmpty {
             try AccountTerritoryIndex(apply: apply).add(sealed, in: set)
         } else if newEvents == 0 {
@@ -50,18 +43,38 @@ struct CaseWork: ApplyComponent {
         }
         if hasSeveral {
             // The caller knows only the persons of its own card.
-            let changed = before.symmetricDifference(entries.map(StoredAccount.init)).compactMap(\.subject)
-            try apply.judge.noteTestsOfAccounts(types: [scope.type], of: apply.persons().members(of: changed))
+            try apply.judge.noteTestsOfAccounts(
+                types: [scope.type], of: apply.persons().members(of: changed.compactMap(\.subject)))
         }
-        if isJudged {
-            try apply.judge.noteTestsOfMatter(scope, events: events, hasOthers: hasSeveral || newEvents == 0)
+        if isJudged, law.meaningTests[scope.type] != nil {
+            // If the scope has always had one person, no decision can mean another.
+            let matter = apply.matters()
+            let strangers = hasSeveral || newEvents == 0 ? matter.strangers(in: events) : []
+            try apply.judge.noteTestsOfMatter(scope, strangers: strangers) { try matter.records(about: $0, in: sealed) }
         }
         return events
     }
 
-    private func stored(in scope: AccountScope) throws -> Set<StoredAccount> {
-        let select = try connection.statement(CentreAccounts.select + " WHERE type = ? AND scope = ?")
-        select.bind(scope.type, scope.key)
-        return Set(try CentreAccounts.all(select))
+    /// Replaces stored entries of one scope, and writes only the rows that differ.
+    ///
+    /// - Returns: the former and the present rows of the entries that have changed.
+    @discardableResult
+    func replace(_ before: [StoredAccount], by entries: [AccountEntry]) throws -> [StoredAccount] {
+        let rows = AccountRows(connection)
+        var left = Dictionary(before.map { ($0.subject, $0) }) { $1 }
+        var (former, present): ([StoredAccount], [StoredAccount]) = ([], [])
+        for entry in entries {
+            let (stored, row) = (left.removeValue(forKey: entry.subject), StoredAccount(entry))
+            guard stored != row else { continue }
+            try rows.insert(entry, try statements[.insertAccount, in: set])
+            if let stored { former.append(stored) }
+            present.append(row)
+        }
+        for gone in left.values {
+            try rows.delete(gone, try statements[.deleteAccount, in: set])
+            former.append(gone)
+        }
+        if set == .present { apply.entryChanges.replace(former, by: present) }
+        return former + present
     }
 }

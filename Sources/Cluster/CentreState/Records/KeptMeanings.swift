@@ -32,6 +32,17 @@ extension CaseReading {
 
     private static let clear = "clear"
 
+    /// Returns true if a meaning is kept for any decision under a sealed case number.
+    func hasKeptMeanings(under key: String) throws -> Bool {
+        guard reading.store.hasClosures.withLock({ $0 }) else { return false }
+        return try law.caseTypes.contains { type in
+            // "!" follows the space that ends this part of `keptName`.
+            try connection.holds(
+                "SELECT 1 FROM kept_fact WHERE record = 0 AND name > ? AND name < ?", "\(type) \(key) ",
+                "\(type) \(key)!")
+        }
+    }
+
     /// Returns the kept meaning of a person's decisions; nil if the cards decide.
     func keptMeaning(of person: SubjectNumber, in events: [AccountEvent]) throws -> CasePersons.Meaning? {
         guard reading.store.hasClosures.withLock({ $0 }), let scope = events.first?.scope else { return nil }
@@ -46,7 +57,7 @@ extension CaseReading {
             if case .subject(let other) = event.concerns, other != person { meant.insert(other) }
         }
         let rows = SubjectRows(connection: connection, set: personSet, blind: reading.store.blind) { _ in [] }
-        let parted = try subjects(of: person, in: scope).compactMap(rows.known).flatMap(\.others)
+        let parted = try (subjects(in: [scope])[person] ?? []).compactMap(rows.known).flatMap(\.others)
         guard try meant.isDisjoint(with: parted.compactMap { try rows.place(of: $0)?.person }) else { return nil }
         return meant.isEmpty ? .nobody : words.first == Self.clear ? .persons(meant.sorted()) : .unclear(meant.sorted())
     }

@@ -11,7 +11,7 @@ enum CentreSQL: Int, CaseIterable {
     case insertAwaited, deleteAwaited, selectAwaited, insertDue, deleteDue, advanceDue, selectDue
     case selectStanding
     case insertDiscrepancy, deleteDiscrepancies
-    case insertEvent, deleteEvents, selectEvents, insertAccount, deleteAccounts, insertPlaces
+    case insertEvent, deleteEvents, selectEvents, insertAccount, deleteAccount, insertPlaces
     case insertDownlink, updateDownlinkEnd
     case insertJournal, insertJournalSubject
     case insertPosition
@@ -115,7 +115,7 @@ enum CentreSQL: Int, CaseIterable {
             SELECT \(CentreAccounts.territory), type, scope FROM \(set.name("account")) AS account
             WHERE type = ? AND scope = ?
             """
-        case .deleteAccounts: "DELETE FROM \(set.name("account")) WHERE type = ? AND scope = ?"
+        case .deleteAccount: "DELETE FROM \(set.name("account")) WHERE type = ? AND scope = ? AND subject = ?"
         case .insertDownlink: "INSERT INTO downlink(territory, position, at, bytes) VALUES(?, ?, ?, ?)"
         case .updateDownlinkEnd:
             """

@@ -45,10 +45,14 @@ struct WatchChanges {
 
     /// Notes a sealed scope whose entries were derived from these events.
     mutating func note(_ scope: AccountScope, events: [AccountEvent], entries: [AccountEntry]) {
-        note(.scope(scope.key))
         let isSearch = events.contains { $0.state == StoredAccount.wanted }
-        for event in events {
-            guard case .subject(let subject) = event.concerns else { continue }
+        note(scope, subjects: events.compactMap(\.concerns.subject), isSearch: isSearch, entries: entries)
+    }
+
+    /// Notes a sealed scope in which the entries of these subjects were derived.
+    mutating func note(_ scope: AccountScope, subjects: [SubjectNumber], isSearch: Bool, entries: [AccountEntry]) {
+        note(.scope(scope.key))
+        for subject in subjects {
             if isSearch { note(subjects: [subject]) } else { note(.subject(subject)) }
         }
         guard entries.contains(where: { StoredAccount($0).isOpenSearch }) else { return }

@@ -1,0 +1,113 @@
+import Accounts
+import Law
+import Records
+import Storage
+import TestSupport
+import Testing
+
+@testable import CentreState
+
+/// Tests that a card costs no more in a large case or among many namesakes, and has the same effect.
+struct LargeCaseTests {
+    /// Returns a valid IIN of a man who was born on 7 July 1985.
+    private static func iin(_ place: Int) -> String {
+        func completed(_ serial: Int) -> String? {
+            let digits = "8507073\(1_000 + serial)"
+            let sum = digits.utf8.enumerated().reduce(0) { $0 + ($1.offset + 1) * (Int($1.element) - 48) }
+            return sum % 11 == 10 ? nil : digits + String(sum % 11)
+        }
+        return completed(2 * place) ?? completed(2 * place + 1) ?? ""
+    }
+
+    private static func person(_ place: Int, hasPaper: Bool = true) -> StatedPerson {
+        StatedPerson(
+            "Хан Али", birth: Day(year: 1950 + place % 50, month: 1, day: 1).adding(days: place / 50).text,
+            paper: hasPaper ? "AB\(1_000_000 + place)" : nil)
+    }
+
+    private static func namesake(_ place: Int) -> StatedPerson {
+        StatedPerson("Бөкенов Досым Серікұлы", birth: "1985-07-07", iin: iin(place))
+    }
+
+    enum Pile: CaseIterable {
+        case suspects, verdicts, suspectsWithVerdicts, decisions, namesakes
+    }
+
+    private func cards(_ pile: Pile, _ place: Int) -> [StoryCard] {
+        let person = Self.person(place)
+        return switch pile {
+        case .suspects: [.suspect("P\(place)", person)]
+        case .verdicts: [.verdict("C\(place)", person, "FINE")]
+        case .suspectsWithVerdicts: [.suspect("P\(place)", person), .verdict("C\(place)", person, "FINE")]
+        case .decisions: [.decision("D\(place)", person)]
+        case .namesakes: [.suspect("P\(place)", Self.namesake(place), in: "75-\(place)")]
+        }
+    }
+
+    /// Returns the steps of all statements of the writing connection.
+    private func steps(_ centre: StoryCentre) throws -> Int64 {
+        let sum = "SELECT sum(nstep) FROM sqlite_stmt WHERE sql NOT LIKE '%sqlite_stmt%'"
+        return try centre.fixture.store.file.transaction(synced: false) { try $0.row(sum) { $0.integer(0) } ?? 0 }
+    }
+
+    @Test(arguments: Pile.allCases) func aFurtherCardCostsTheSame(pile: Pile) throws {
+        let centre = try StoryCentre(.asWritten, [])
+        var costs: [Int64] = []
+        for place in 0..<300 {
+            let before = try steps(centre)
+            for card in cards(pile, place) { try centre.send(card) }
+            costs.append(try steps(centre) - before)
+        }
+        // Some proposals also hash rows for the comparison of voters.
+        let (early, late) = (costs[80..<100].sorted()[10], costs[280..<300].sorted()[10])
+        #expect(early > 100 && late < early * 5 / 4, "\(early), then \(late)")
+        #expect(try centre.fixture.store.check.accounts().differences == [])
+    }
+
+    /// Decisions without the paper mean a suspect who is another person for the nation.
+    @Test(arguments: Sweep.seeds(2, of: 1...6)) func aLargeCaseEqualsItsDerivationFromScratch(seed: UInt64) throws {
+        var dice = Dice(seed: seed)
+        let centre = try StoryCentre(.asWritten, (0..<70).map { .suspect("P\($0)", Self.person($0)) })
+        var valid = (0..<70).map { "P\($0)" }
+        for turn in 0..<60 {
+            let place = dice.below(3) == 0 ? 0 : dice.below(turn < 30 ? 70 : 80)
+            let person = Self.person(place, hasPaper: turn < 30 || dice.below(4) > 0)
+            let (name, day) = ("X\(turn)", Day(year: 2025, month: 3, day: 1).adding(days: dice.below(200)).text)
+            let prints = ["case_no": "75-1", "reason": "DETAINED", "taken_at": day]
+            let cards: [StoryCard] = [
+                .suspect(name, person, on: day), .verdict(name, person, "FINE", on: day),
+                .decision(name, person, on: day), .decision(name, person, on: day, "RESUME"),
+                .decision(name, on: day, turn.isMultiple(of: 2) ? "TERM-N" : "RESUME"),
+                StoryCard("FP-1", name, person, prints),
+            ]
+            switch dice.below(8) {
+            case 0: try centre.cancel(valid.remove(at: dice.below(valid.count)))
+            case 1: try centre.correct(valid.remove(at: dice.below(valid.count)), "case_no", to: "75-2")
+            default:
+                try centre.send(cards[dice.below(cards.count)])
+                valid.append(name)
+            }
+            guard turn % 6 == 5 else { continue }
+            #expect(try centre.fixture.store.check.accounts().differences == [], "seed \(seed), turn \(turn)")
+        }
+        // This voter loses its cache after each transaction.
+        let other = try CentreFixture(isStarted: false)
+        try other.replay(centre.fixture.history, inGroupsOf: 25, reopening: true)
+        let (own, theirs) = (try centre.fixture.store.check.stateDigests(), try other.store.check.stateDigests())
+        for (left, right) in zip(own.tables, theirs.tables) {
+            #expect(left.digest == right.digest, "\(left.name), seed \(seed)")
+        }
+    }
+
+    @Test func aCardWithoutANumberJoinsNoneOfManyNamesakes() throws {
+        let unnumbered = StatedPerson("Бөкенов Досым Серікұлы", birth: "1985-07-07")
+        let centre = try StoryCentre(.asWritten, (0..<30).flatMap { cards(.namesakes, $0) })
+        try centre.send(.suspect("U", unnumbered, in: "75-900"))
+        for place in 30..<40 { try centre.send(cards(.namesakes, place)[0]) }
+        // This card has the number of an earlier one, so it takes no shortcut.
+        try centre.send(
+            .suspect("S", StatedPerson("Бөкенов Досым", birth: "1985-07-07", iin: Self.iin(35)), in: "75-901"))
+        #expect(try centre.fixture.persons().count == 41)
+        #expect(try centre.fixture.store.check.accounts().differences == [])
+    }
+}
