@@ -17,9 +17,13 @@ package protocol BlockDecryptor: Sendable {
     /// Prepares for blocks of these editions' cards. May be called again, also with a catalogue that lacks an earlier
     /// edition.
     func learn(_ catalogue: Catalogue)
+    /// Cache of large records that were decrypted with these keys; nil if the decryptor keeps none.
+    var memories: RecordMemories? { get }
 }
 
 extension BlockDecryptor {
+    package var memories: RecordMemories? { nil }
+
     /// Returns the numbers of cases and acts in an entry, which lists show. Opens no other block.
     ///
     /// - Parameter salt: returns the random part of the nonces in the entry.

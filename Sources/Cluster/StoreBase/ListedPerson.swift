@@ -8,6 +8,12 @@ package protocol OpenedDocument {
     var stamp: Stamp { get }
     var entry: DocumentEntry { get set }
     var opened: [OpenedBlock] { get set }
+    /// Cache for the document's record. Only that of the first document is used.
+    var memory: RecordMemory? { get }
+}
+
+extension OpenedDocument {
+    package var memory: RecordMemory? { nil }
 }
 
 extension Array where Element: OpenedDocument {

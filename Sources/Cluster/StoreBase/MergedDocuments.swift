@@ -7,7 +7,11 @@ extension NationLaw {
     package func view<Document: OpenedDocument>(
         of documents: [Document], as kind: CardKind, isSuspect: (Document) -> Bool
     ) -> Records.RecordView {
-        documents.resolvingNames.merged(as: kind, isSuspect: isSuspect)
+        guard let memory = documents.first?.memory, documents.count > 1 else {
+            return documents.resolvingNames.merged(as: kind, isSuspect: isSuspect)
+        }
+        let plain = documents.plain(in: documents.orderByStamp, isSuspect: isSuspect)
+        return documents.view(of: memory.merge(plain, as: kind, resolves: true), as: kind)
     }
 }
 
@@ -18,26 +22,51 @@ extension OpenedDocument {
     var contentDigest: Digest? { opened.first { $0.slot == 0 }?.content }
 }
 
-/// The documents are those of one record, after `resolvingNames`.
-extension Array where Element: OpenedDocument {
-    package func merge(as kind: CardKind, isSuspect: (Element) -> Bool = { _ in false }) -> RecordMerge {
-        let documents = map { one in
-            RecordMerge.Document(
-                at: one.at, act: one.entry.act, stamp: one.stamp, isSuspect: isSuspect(one),
-                name: one.name, digest: one.contentDigest?.bytes,
-                writes: one.allWrites)
-        }
-        return RecordMerge(documents) { number in
+extension RecordMerge.Document {
+    init(_ one: some OpenedDocument, isSuspect: Bool) {
+        self.init(
+            at: one.at, act: one.entry.act, stamp: one.stamp, isSuspect: isSuspect, name: one.name,
+            digest: one.contentDigest?.bytes, writes: one.allWrites)
+    }
+}
+
+extension RecordMerge {
+    init<Opened: OpenedDocument>(_ documents: [Opened], as kind: CardKind, isSuspect: (Opened) -> Bool) {
+        self.init(documents.map { Document($0, isSuspect: isSuspect($0)) }) { number in
             guard kind.accumulates(number), let field = kind.field(number) else { return .single }
             if field.isOfAct { return .note }
             return field.placement == .clear ? .list : .encryptedList
         }
     }
+}
+
+extension Array where Element: OpenedDocument {
+    /// Returns the values after each stored document of a record but the last, in the order of the stamps.
+    package func formerValues(as kind: CardKind, isSuspect: (Element) -> Bool) -> [Values] {
+        let former = plain(in: orderByStamp.dropLast(), isSuspect: isSuspect)
+        if former.count == 1,
+            let values = former[0].entry.plainValues(opened: former[0].opened.map(\.writes), isSet: kind.accumulates)
+        {
+            return [Values(values)]
+        }
+        return (first?.memory ?? RecordMemory()).versions(former, as: kind)
+    }
+}
+
+/// The documents are those of one record, after `resolvingNames`.
+extension Array where Element: OpenedDocument {
+    package func merge(as kind: CardKind, isSuspect: (Element) -> Bool = { _ in false }) -> RecordMerge {
+        guard let memory = first?.memory else { return RecordMerge(self, as: kind, isSuspect: isSuspect) }
+        return memory.merge(plain(in: orderByStamp, isSuspect: isSuspect), as: kind, resolves: false)
+    }
 
     /// Returns the merged record. A cancellation and a concurrent correction are two values of the document kind.
     /// Two entries that list one person with different values are a conflict of the list.
     package func merged(as kind: CardKind, isSuspect: (Element) -> Bool = { _ in false }) -> Records.RecordView {
-        let merge = merge(as: kind, isSuspect: isSuspect)
+        view(of: merge(as: kind, isSuspect: isSuspect), as: kind)
+    }
+
+    fileprivate func view(of merge: RecordMerge, as kind: CardKind) -> Records.RecordView {
         var view = merge.view
         view.fieldsOfUnknownOrder = merge.fieldsOfUnknownOrder
         for (place, list) in view.fields.enumerated() where list.isSet && list.versions.count > 1 {

@@ -22,9 +22,23 @@ package struct StableEntryNames: Sendable {
         for document in documents { insert(document) }
     }
 
-    package mutating func insert(_ document: some OpenedDocument) {
+    static func name(of document: some OpenedDocument) -> LogAddress {
         let bits = (document.stamp.bits &* 0x9E37_79B9_7F4A_7C15) ^ document.entry.identity.high
-        let name = LogAddress(author: Self.author, index: max(1, bits >> 24))
+        return LogAddress(author: author, index: max(1, bits >> 24))
+    }
+
+    /// Returns true if no entry has the document's address or name.
+    func isNew(_ document: some OpenedDocument) -> Bool {
+        names[document.at] == nil && addresses[Self.name(of: document)] == nil
+    }
+
+    /// Returns the names that the writes refer to, and that no entry has.
+    func unknownNames(in writes: [Write]) -> [LogAddress] {
+        writes.flatMap(\.replaces).map(\.at).filter { $0.author == Self.author && addresses[$0] == nil }
+    }
+
+    package mutating func insert(_ document: some OpenedDocument) {
+        let name = Self.name(of: document)
         names[document.at] = name
         addresses[name, default: []].append(document.at)
     }
@@ -54,28 +68,44 @@ package struct StableEntryNames: Sendable {
             return write
         }
     }
+
+    func resolved<Document: OpenedDocument>(_ document: Document) -> Document {
+        guard !document.entry.act.opens else { return document }
+        var document = document
+        document.entry.writes = resolved(document.entry.writes)
+        for place in document.opened.indices { document.opened[place].writes = resolved(document.opened[place].writes) }
+        return document
+    }
 }
 
-extension Array where Element: OpenedDocument {
-    /// The documents of one record, with dots that name the present addresses of its entries. They must not be stored
-    /// or resolved again with further documents, because the names of entries that have not arrived are left out.
-    package var resolvingNames: [Element] {
+extension OpenedDocument {
+    /// True if a write identifies the values that it replaces by their names.
+    var hasNames: Bool {
         func hasName(_ writes: [Write]) -> Bool {
             writes.contains { $0.replaces.last?.at.author == StableEntryNames.author }
         }
-        guard
-            contains(where: { hasName($0.entry.writes) || $0.opened.contains { hasName($0.writes) } })
-                || count > 2 && Set(map(\.stamp)).count < count
-        else { return self }
-        let names = StableEntryNames(self)
-        return map { document in
-            guard !document.entry.act.opens else { return document }
-            var document = document
-            document.entry.writes = names.resolved(document.entry.writes)
-            for place in document.opened.indices {
-                document.opened[place].writes = names.resolved(document.opened[place].writes)
-            }
-            return document
+        return hasName(entry.writes) || opened.contains { hasName($0.writes) }
+    }
+}
+
+extension Array where Element: OpenedDocument {
+    /// True if a document has names, or if two documents can be copies of one moved entry.
+    var needResolving: Bool { contains(where: \.hasNames) || count > 2 && Set(map(\.stamp)).count < count }
+
+    /// The documents of one record, with dots that name the present addresses of its entries. They must not be stored
+    /// or resolved again with further documents, because the names of entries that have not arrived are left out.
+    package var resolvingNames: [Element] {
+        guard let memory = first?.memory else {
+            guard needResolving else { return self }
+            let names = StableEntryNames(self)
+            return map { names.resolved($0) }
         }
+        let order = orderByStamp
+        var documents = self
+        for (place, resolved) in zip(order, memory.resolved(plain(in: order))) {
+            documents[place].entry = resolved.entry
+            documents[place].opened = resolved.opened
+        }
+        return documents
     }
 }

@@ -163,24 +163,28 @@ extension CentreApply {
         counted: (day: Day, territory: String), isUnread: Bool
     ) throws -> [Law.Finding] {
         let stepValues = try reading.stepValues(of: anchor, kind: record.kind, preparer)
+        let (documents, place) = (record.documents + [added], record.documents.count)
+        // The record's memory extends its merge, so the earlier state comes first.
+        let previous = preparer.describe(record, stepValues: stepValues, indexed: place)
         let changed = preparer.describe(
-            record.documents + [added], accounted: counted.day, stepValues: stepValues, holds: .stored(record.holds))
+            documents, accounted: counted.day, stepValues: stepValues, holds: .stored(record.holds),
+            indexed: previous == nil ? 0 : place)
         try RecordRows(statements: statements)
             .update(anchor, status: RecordStatus(changed), day: counted.day, territory: counted.territory)
-        let terms = (record.documents + [added]).flatMap { RecordTerm.all(of: $0.entry, at: $0.stamp) }
+        // Only an opening can give the record another number, under which all terms must be found.
+        let terms = (added.entry.act.opens ? documents : [added]).flatMap { RecordTerm.all(of: $0.entry, at: $0.stamp) }
         try RecordTermIndex(apply: self)
             .add(terms + [.kind(record.kind, in: counted.territory)], anchor: anchor, number: number.packed)
         if added.entry.act == .cancel { try placing.withdrawFindings(naming: anchor) }
         guard let changed else { return [] }
-        let previous = preparer.describe(record, stepValues: stepValues)
         let blocks = RestrictionPropagation(apply: self)
         let persons = try blocks.persons(on: anchor, before: added.entry)
         destroyedBeside = [:]
         let findings = try settle(
             changed, anchor: anchor, at: added.at, number: number, territory: counted.territory, previous: previous,
-            place: record.documents.count)
+            place: place)
         if isUnread, changed.isCancelled { try cancelAccounts(ofUnread: changed, anchor, number) }
-        try blocks.noteCorrected(changed, anchor: anchor, id: id, former: persons, place: record.documents.count)
+        try blocks.noteCorrected(changed, anchor: anchor, id: id, former: persons, place: place)
         return findings
     }
 

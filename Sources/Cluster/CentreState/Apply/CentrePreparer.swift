@@ -164,9 +164,10 @@ package struct CentrePreparer: Sendable {
     /// - Parameters:
     ///   - stepValues: values that the last step of a proceeding gives to this opening card.
     ///   - isNew: true for an entry that will be applied. Its lookups and tokens are prepared, too.
+    ///   - indexed: number of the first documents whose ids are in the index. The keys omit them.
     func describe(
         _ documents: [CentreDocument], accounted: Day, stepValues: [FieldValue] = [],
-        holds: HoldSource = .stored([]), isNew: Bool = false
+        holds: HoldSource = .stored([]), isNew: Bool = false, indexed: Int = 0
     ) -> DescribedRecord? {
         guard var record = merge(documents, accounted: accounted, stepValues: stepValues, holds: holds),
             let plan = plans[ObjectIdentifier(record.kind)]
@@ -182,7 +183,7 @@ package struct CentrePreparer: Sendable {
         let closure = documents.lazy.compactMap(\.closure).first
         if let closure { record.addClosedParties(closure) }
         let keys = keys(of: record, plan)
-        record.keys = keys.map { $0.token } + plates(of: record, plan) + idTokens(of: documents)
+        record.keys = keys.map { $0.token } + plates(of: record, plan) + idTokens(of: documents.dropFirst(indexed))
         for party in parties where party.isEntity { record.keys += blind.organisationTokens(of: party) }
         let references = law.references[record.kind.code]
         record.named = references?.fields.compactMap(record.values.text) ?? []
@@ -199,7 +200,8 @@ package struct CentrePreparer: Sendable {
         }
         guard rules.kinds[record.kind.code] != nil else { return record }
         let former = writtenVersions(of: record, documents)
-        (record.claims, record.heldClaims) = claims(of: record, record.parties.map(\.slot), former, closure)
+        (record.claims, record.heldClaims) = claims(
+            of: record, record.parties.map(\.slot), former, closure, memory: documents[0].memory)
         // Accounts also rest on the cards that earlier versions named.
         for (field, domain) in plan.keys where references?.fields.contains(field) ?? false {
             record.keys += Set(former.compactMap { $0.values.text(field) }).sorted().map { blind.token(domain, $0) }
@@ -333,17 +335,18 @@ package struct CentrePreparer: Sendable {
 
     /// Returns the day on which the last document was accepted. A document whose clock was wrong does not count.
     private static func lastDay(of documents: [CentreDocument], accounted: Day) -> Day {
-        documents.filter { !$0.isSuspect }.map { Day(milliseconds: $0.stamp.milliseconds) }.reduce(accounted, max)
+        documents.reduce(accounted) { $1.isSuspect ? $0 : max($0, Day(milliseconds: $1.stamp.milliseconds)) }
     }
 
     /// Returns the fields that later documents have written or removed.
     private static func changed(by documents: [CentreDocument], but first: CentreDocument) -> Set<FieldNumber> {
         var changed: Set<FieldNumber> = []
+        var last: [FieldNumber] = []
         for one in documents where one.at != first.at {
-            for write in one.entry.writes { changed.insert(write.field) }
-            for block in one.opened {
-                for write in block.writes { changed.insert(write.field) }
-            }
+            // Most corrections of a large record write the same fields.
+            let fields = one.writtenFields
+            if fields != last { changed.formUnion(fields) }
+            last = fields
         }
         return changed
     }
@@ -351,7 +354,7 @@ package struct CentrePreparer: Sendable {
     /// Returns the values after each document, in the order of the stamps. Each document counts from the day of its
     /// stamp. If its clock was wrong, it counts from the day of the record. A document of an earlier register counts
     /// from the date of the card, because a correction stores no date.
-    func history(
+    private func history(
         of documents: [CentreDocument], _ plan: KindLookup, accounted: Day, last: Values
     ) -> [(day: Day, values: Values)] {
         let own = plan.kind.documentDay(in: last)
@@ -359,10 +362,9 @@ package struct CentrePreparer: Sendable {
             law.nation.senders.earlierDay(own, of: document.entry.sender, accepted: accepted) ?? accepted
         }
         guard documents.count > 1 else { return [(day(of: documents[0], accepted: accounted), last)] }
-        let ordered = documents.sorted { ($0.stamp, $0.at) < ($1.stamp, $1.at) }
-        return ordered.indices.map { place in
-            let values = place + 1 == ordered.count ? last : shown(of: Array(ordered[...place]), plan).values
-            let one = ordered[place]
+        let versions = documents.formerValues(as: plan.kind, isSuspect: \.isSuspect) + [last]
+        return zip(documents.orderByStamp, versions).map { place, values in
+            let one = documents[place]
             let accepted = one.isSuspect ? accounted : Day(milliseconds: one.stamp.milliseconds)
             return (day(of: one, accepted: accepted), values)
         }

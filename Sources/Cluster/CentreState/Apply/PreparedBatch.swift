@@ -232,8 +232,12 @@ package struct CentreDocument: Sendable {
     var closure: DestroyedRecordParts?
     /// Cards whose numbers the document states, by number.
     var numbered: [String: NumberedCard] = [:]
+    package var memory: RecordMemory?
 
     package var openedWrites: [Write] { opened.flatMap(\.writes) }
+
+    /// Fields that the document writes or removes, with repetitions.
+    var writtenFields: [FieldNumber] { entry.writes.map(\.field) + openedWrites.map(\.field) }
 }
 
 extension [CentreDocument] {

@@ -141,7 +141,8 @@ extension CentrePreparer {
     }
 
     /// Returns what is held of a version of a record that no longer counts: an earlier one, or a cancelled one. It has
-    /// no findings, but a value that never counted must not leave a cancelled register entry.
+    /// no findings, but a value that never counted must not leave a cancelled register entry. `HoldingInputs` must
+    /// have all that this reads of the record.
     func holds(of version: ReplacedVersion, of record: DescribedRecord) -> [Hold] {
         let unconfirmed = doubts(about: record, in: version).filter { hold in
             let finding = Law.Finding(code: hold.code, severity: .warning, path: hold.path)

@@ -1,6 +1,7 @@
 import Accounts
 import Law
 import Records
+import StoreBase
 
 /// Statements of merged records about the special accounts.
 extension CentrePreparer {
@@ -11,24 +12,30 @@ extension CentrePreparer {
     ///   - slots: slots of its persons and entities, ascending.
     ///   - former: its earlier versions, as they were written.
     func claims(
-        of record: DescribedRecord, _ slots: [UInt16], _ former: [ReplacedVersion], _ closure: DestroyedRecordParts?
+        of record: DescribedRecord, _ slots: [UInt16], _ former: [ReplacedVersion], _ closure: DestroyedRecordParts?,
+        memory: RecordMemory? = nil
     ) -> (counted: [AccountClaim], held: [AccountClaim]) {
         func claims(_ values: Values, _ former: [ReplacedVersion]) -> [AccountClaim] {
             var own = AccountRecord(
                 kind: record.kind.code, reference: record.name, accounted: record.accounted, values: values,
                 slots: slots)
             own.legacyDay = record.legacyDay
-            guard let closure else { return rules.claims(of: own, former: former) }
-            own.values = closure.withPresence(own.values, since: record.latest, record.kind)
-            let former = former.map { version in
-                var version = version
-                version.values = closure.withPresence(version.values, since: version.from, record.kind)
-                return version
+            var former = former
+            if let closure {
+                own.values = closure.withPresence(own.values, since: record.latest, record.kind)
+                for (place, version) in former.enumerated() {
+                    former[place].values = closure.withPresence(version.values, since: version.from, record.kind)
+                }
             }
-            return rules.claims(of: own, former: former)
+            if former.isEmpty { return rules.claims(of: own) }
+            let inputs = OpeningInputs(own, rules.edition(of: own))
+            let opened = (memory ?? RecordMemory()).map(former.map(\.values), in: inputs) {
+                rules.openingClaims(of: own, in: former[$0].values)
+            }
+            return rules.claims(of: own, former: former, opened: opened)
         }
         if record.holds.isEmpty && former.isEmpty { return (claims(record.values, []), []) }
-        let versions = counted(former, of: record)
+        let versions = counted(former, of: record, memory)
         let values = countedValues(of: record)
         let counted = values.map { claims($0, versions) } ?? []
         if record.holds.isEmpty && values == record.values { return (counted, []) }
@@ -56,14 +63,18 @@ extension CentrePreparer {
 
     /// Returns the earlier versions of a record without the values and versions that were held.
     func countedVersions(of record: DescribedRecord, _ documents: [CentreDocument]) -> [ReplacedVersion] {
-        counted(writtenVersions(of: record, documents), of: record)
+        counted(writtenVersions(of: record, documents), of: record, documents.first?.memory)
     }
 
-    private func counted(_ written: [ReplacedVersion], of record: DescribedRecord) -> [ReplacedVersion] {
+    private func counted(
+        _ written: [ReplacedVersion], of record: DescribedRecord, _ memory: RecordMemory?
+    ) -> [ReplacedVersion] {
         let kind = record.kind
         // The entry of a search notice was open, whatever was held.
         let isNotice = law.holding.noticeKinds.contains(kind.code)
-        return written.enumerated().compactMap { place, version in
+        let inputs = HoldingInputs(record, isNotice: isNotice)
+        let versions = (memory ?? RecordMemory()).map(written, in: inputs) { place -> ReplacedVersion? in
+            let version = written[place]
             var whole = version
             if place > 0, !isNotice {
                 // Entries store computed values only for the first version.
@@ -76,18 +87,18 @@ extension CentrePreparer {
             let values = holds.isEmpty ? version.values : kind.values(whole.values, without: holds, in: record.edition)
             return ReplacedVersion(values: kind.compared(values), from: version.from, until: version.until)
         }
+        return versions.compactMap(\.self)
     }
 
     /// Returns the earlier versions of a record with numbers as they were written, oldest first.
     func writtenVersions(of record: DescribedRecord, _ documents: [CentreDocument]) -> [ReplacedVersion] {
-        guard documents.count > 1, let plan = plans[ObjectIdentifier(record.kind)] else { return [] }
-        let author = documents[0].at.author
+        guard documents.count > 1 else { return [] }
+        let (author, numbered) = (documents[0].at.author, documents.numberedCards)
+        let areOwn = names.areOwn(to: author)
         let stamps = documents.map(\.stamp).sorted()
-        let history = history(of: documents, plan, accounted: record.accounted, last: record.written)
-        return history.indices.dropLast().map { place in
-            var values = history[place].values
-            if names.areOwn(to: author) { values = names.values(values, of: record.kind, in: author) }
-            values = names.values(values, of: record.kind, naming: documents.numberedCards, in: catalogue)
+        return documents.formerValues(as: record.kind, isSuspect: \.isSuspect).enumerated().map { place, values in
+            var values = areOwn ? names.values(values, of: record.kind, in: author) : values
+            values = names.values(values, of: record.kind, naming: numbered, in: catalogue)
             return ReplacedVersion(values: values, from: stamps[place], until: stamps[place + 1])
         }
     }

@@ -54,10 +54,16 @@ struct CentreReading {
         if hasHolds { record.holds = try HoldRows(connection: connection).all(of: anchor) }
         var entries: [(at: Int64, confirmed: Serial)] = [(anchor, first ?? record.number)]
         if isAmended { entries += try amendments(of: anchor) }
+        // The cache of a request can have plaintext whose key was destroyed since.
+        let memories = isAmended && OpenedCards.current == nil ? store.opening.memories : nil
+        let memory = memories?.memory(of: LogAddress(packed: anchor), documents: entries.count)
         for (at, confirmed) in entries {
-            let read = try store.unread.notingDamage(in: anchor) { try document(at, confirmed: confirmed) }
+            let read = try store.unread.notingDamage(in: anchor) {
+                try document(at, confirmed: confirmed, memory: memory)
+            }
             if let read { record.documents.append(read) }
         }
+        if let memory, !record.documents.isEmpty { record.documents[0].memory = memory }
         record.closure = try closure(of: anchor)
         if let closure = record.closure {
             record.documents = record.documents.map { $0.closed(by: closure) }
@@ -88,12 +94,12 @@ struct CentreReading {
     }
 
     /// Returns the document at an address, or nil if the entry is no document.
-    func document(_ at: Int64, confirmed: Serial) throws -> CentreDocument? {
+    func document(_ at: Int64, confirmed: Serial, memory: RecordMemory? = nil) throws -> CentreDocument? {
         var found: CentreDocument
         if let new = newCards[at], case .document(let document) = new.body {
             found = CentreDocument(new, document, confirmed: confirmed)
         } else {
-            func open() throws -> CentreDocument? { try archived(LogAddress(packed: at), confirmed: confirmed) }
+            func open() throws -> CentreDocument? { try archived(LogAddress(packed: at), confirmed: confirmed, memory) }
             let cards = OpenedCards.current
             guard let archived = try cards == nil ? open() : cards?.document(at: at, in: store, open: open) else {
                 return nil
@@ -106,7 +112,7 @@ struct CentreReading {
     }
 
     /// Reads a document and opens its blocks. Rules read many earlier cards, so one statement gets all that this needs.
-    private func archived(_ at: LogAddress, confirmed: Serial) throws -> CentreDocument? {
+    private func archived(_ at: LogAddress, confirmed: Serial, _ memory: RecordMemory?) throws -> CentreDocument? {
         let select = try connection.statement(
             """
             SELECT bytes, EXISTS(SELECT 1 FROM suspect WHERE suspect.at = ?1),
@@ -115,12 +121,22 @@ struct CentreReading {
             """)
         select.bind(at.packed, LogAddress(author: at.author, index: 0).packed)
         defer { select.reset() }
-        let entry = try decode(select.next() ? select.bytes(0) : nil, at)
-        guard case .document(let document) = entry.body else { return nil }
-        let opened = store.opening.open(document, at: at, salt: UInt64(bitPattern: select.integer(2)))
-        return CentreDocument(
-            at: at, stamp: entry.stamp, isSuspect: select.integer(1) != 0, entry: document, opened: opened,
-            confirmed: confirmed)
+        let bytes = try select.next() ? select.bytes(0) : nil
+        let salt = bytes == nil ? 0 : UInt64(bitPattern: select.integer(2))
+        func open() throws -> RecordMemory.Opened? {
+            let entry = try decode(bytes, at)
+            guard case .document(let document) = entry.body else { return nil }
+            return (entry.stamp, document, store.opening.open(document, at: at, salt: salt))
+        }
+        let read =
+            if let memory, let bytes { try memory.document(at: at, bytes: bytes, salt: salt, open: open) } else {
+                try open()
+            }
+        return read.map {
+            CentreDocument(
+                at: at, stamp: $0.stamp, isSuspect: select.integer(1) != 0, entry: $0.entry, opened: $0.blocks,
+                confirmed: confirmed)
+        }
     }
 
     /// Returns true if the entry's clock was ahead of the centre's when the centre received the entry.
@@ -178,9 +194,11 @@ extension CentreDocument {
 
 extension CentrePreparer {
     /// Merges a stored record and derives all that the store keeps.
-    func describe(_ stored: CentreReading.Record, stepValues: [FieldValue] = []) -> DescribedRecord? {
+    func describe(_ stored: CentreReading.Record, stepValues: [FieldValue] = [], indexed: Int = 0) -> DescribedRecord? {
         prepared(stored, stepValues)
-            ?? describe(stored.documents, accounted: stored.day, stepValues: stepValues, holds: .stored(stored.holds))
+            ?? describe(
+                stored.documents, accounted: stored.day, stepValues: stepValues, holds: .stored(stored.holds),
+                indexed: indexed)
     }
 
     /// Merges a stored record. It may lack parties, search terms, facts and claims.

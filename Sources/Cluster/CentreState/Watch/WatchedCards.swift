@@ -123,9 +123,12 @@ struct WatchedCards {
     private static func statements(in slot: UInt16, of record: DescribedRecord, _ values: Values? = nil)
         -> [PartyIdentity]
     {
-        guard !record.closedSlots.contains(slot),
-            var party = record.kind.parties(in: values ?? record.values).first(where: { $0.slot == slot })
-        else { return [] }
+        guard !record.closedSlots.contains(slot) else { return [] }
+        return statements(in: slot, among: record.kind.parties(in: values ?? record.values))
+    }
+
+    private static func statements(in slot: UInt16, among parties: [PartyIdentity]) -> [PartyIdentity] {
+        guard var party = parties.first(where: { $0.slot == slot }) else { return [] }
         party.slot = 0
         guard let name = party.documentName, name != party.name else { return [party] }
         var other = party
@@ -144,6 +147,7 @@ struct WatchedCards {
         }
         var (slot, subject) = (party.slot, party.subject)
         var statements: [PartyIdentity] = []
+        var values: EarlierValues?
         for (place, step) in Dictionary(grouping: rows, by: \.place).sorted(by: { $0.key > $1.key }) {
             // If somebody was taken off a list, the next person has only moved into the slot.
             if let moved = step.first(where: { $0.subject == subject }) {
@@ -154,7 +158,9 @@ struct WatchedCards {
                 guard try SearchRows(reading.store, connection).person(describedAs: subject) == nil,
                     let card = try card(party.anchor)
                 else { continue }
-                statements += try self.statements(in: slot, of: card, before: place)
+                let earlier = try values ?? EarlierValues(card, preparer, connection)
+                values = earlier
+                statements += self.statements(in: slot, of: card, earlier, before: place)
             }
         }
         return statements.map(\.withoutNumber)
@@ -163,27 +169,22 @@ struct WatchedCards {
     /// Returns the last statement of a slot that a check can find; empty if there was none.
     func lastSearchable(in slot: UInt16, of card: Card) throws -> [PartyIdentity] {
         guard card.stored.documents.count > 1 else { return [] }
-        let places = try connection.rows(
-            "SELECT DISTINCT place FROM amendment WHERE record = ? ORDER BY place DESC", card.stored.anchor
-        ) { $0.integer(0) }
-        for place in places {
-            let statements = try statements(in: slot, of: card, before: place)
+        let earlier = try EarlierValues(card, preparer, connection)
+        for place in earlier.placesFromLast {
+            let statements = statements(in: slot, of: card, earlier, before: place)
             if statements.contains(where: \.isSearchable) { return statements }
         }
         return []
     }
 
     /// - Parameter place: place of an amendment in the order in which the record's entries were applied.
-    private func statements(in slot: UInt16, of card: Card, before place: Int64) throws -> [PartyIdentity] {
+    private func statements(in slot: UInt16, of card: Card, _ earlier: EarlierValues, before place: Int64)
+        -> [PartyIdentity]
+    {
         let stored = card.stored
         // Slots of a list change with each correction, so any destruction in the list counts.
         if stored.closure?.parts.contains(where: { $0.slot == slot || $0.element != nil }) ?? false { return [] }
-        let later = Set(
-            try connection.rows("SELECT at FROM amendment WHERE record = ? AND place >= ?", stored.anchor, place) {
-                $0.integer(0)
-            })
-        let earlier = preparer.merge(stored.documents.filter { !later.contains($0.at.packed) }, accounted: stored.day)
-        return earlier.map { Self.statements(in: slot, of: $0) } ?? []
+        return Self.statements(in: slot, among: earlier.parties(before: place))
     }
 }
 

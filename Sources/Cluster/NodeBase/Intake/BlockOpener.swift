@@ -16,6 +16,7 @@ package final class BlockOpener: BlockDecryptor {
     /// Author whose blocks alone can be opened; nil for all. It is set at a restored node until the downlink is
     /// complete, because the node does not know before which keys were destroyed.
     private let only: UInt32?
+    package let memories: RecordMemories? = RecordMemories()
 
     package init(dictionaries: BlockDictionaries, trees: [(author: UInt32, tree: KeyTree)], only: UInt32? = nil) {
         self.only = only
@@ -25,11 +26,13 @@ package final class BlockOpener: BlockDecryptor {
 
     package func learn(_ catalogue: Catalogue) {
         dictionaries.learn(catalogue)
+        memories?.forget()
     }
 
     /// Adds the key tree of an author that was seated while this node runs.
     package func learn(author: UInt32, tree: KeyTree) {
         trees.withLock { $0[author] = tree }
+        memories?.forget()
     }
 
     /// Adds the key of one block that this node received while it runs.
@@ -43,6 +46,7 @@ package final class BlockOpener: BlockDecryptor {
     /// Deletes the keys of these blocks of an author.
     package func puncture(author: UInt32, _ leaves: [UInt64]) {
         trees.withLock { $0[author]?.puncture(leaves) }
+        memories?.forget()
     }
 
     package func leafKey(author: AuthorNumber, leaf: UInt64) -> Secret? {

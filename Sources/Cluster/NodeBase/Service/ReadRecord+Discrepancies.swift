@@ -32,19 +32,21 @@ extension ReadRecord {
 
     private func discrepancy(_ field: FieldState, _ rendering: Rendering) -> DiscrepancyAnswer {
         let named = rendering.field(field.field, of: kind.code)
+        let byAddress = Dictionary(documents.map { ($0.at, $0) }) { first, _ in first }
         var discrepancy = DiscrepancyAnswer(
             number: confirmed.map { ConfirmedNumber($0).text }, provisional: provisional(of: documents[0]),
             kind: kind.code, territory: place(of: documents[0].at.author), field: named.path,
             values: field.candidates.enumerated().map { position, one in
                 candidate(
-                    json(of: one, in: field, rendering), by: one.at, one.stamp, isSuspect: one.suspect,
+                    json(of: one, in: field, rendering), by: one.at, byAddress[one.at], one.stamp,
+                    isSuspect: one.suspect,
                     isShown: field.isSet ? Set(one.values) == Set(field.distinctValues) : position == 0)
             })
         guard !field.isSet else { return discrepancy }
         discrepancy.former = formerValues(of: field).compactMap { written in
-            documents.first { $0.at == written.dot.at }.map { document in
+            byAddress[written.dot.at].map { document in
                 candidate(
-                    rendering.value(written.value, of: named.field), by: document.at, document.stamp,
+                    rendering.value(written.value, of: named.field), by: document.at, document, document.stamp,
                     isSuspect: document.isSuspect, isShown: false)
             }
         }
@@ -58,9 +60,9 @@ extension ReadRecord {
 
     /// Returns a value with its writer.
     private func candidate(
-        _ value: JSONValue, by entry: LogAddress, _ stamp: Stamp, isSuspect: Bool, isShown: Bool
+        _ value: JSONValue, by entry: LogAddress, _ document: ReadDocument?, _ stamp: Stamp, isSuspect: Bool,
+        isShown: Bool
     ) -> DiscrepancyAnswer.Candidate {
-        let document = documents.first { $0.at == entry }
         var candidate = DiscrepancyAnswer.Candidate(
             value: value, isShown: isShown, author: place(of: entry.author), sender: document?.entry.sender ?? "",
             document: document.map(provisional) ?? "", at: Moments.text(milliseconds: stamp.milliseconds),
@@ -80,13 +82,10 @@ extension ReadRecord {
     private func formerValues(of field: FieldState) -> [RecordState.Written] {
         let writes = documents.flatMap { $0.entry.writes + $0.openedWrites }.filter { $0.field == field.field }
         let gone = Set(writes.flatMap(\.replaces))
-        var former: [RecordState.Written] = []
-        for written in state.written where written.field == field.field && gone.contains(written.dot) {
-            let isKnown =
-                former.contains { $0.value == written.value } || field.versions.contains { $0.value == written.value }
-            if !isKnown { former.append(written) }
+        var known = Set(field.versions.map(\.value))
+        return state.written.filter {
+            $0.field == field.field && gone.contains($0.dot) && known.insert($0.value).inserted
         }
-        return former
     }
 
     /// Returns the discrepancy of the field with this dotted path.

@@ -14,11 +14,13 @@ package struct ReadDocument: OpenedDocument, Sendable {
     package var opened: [OpenedBlock]
     /// True if a block did not open, although no act has closed it.
     package var isUnread: Bool
+    package var memory: RecordMemory?
 
     package init(
         at: LogAddress, stamp: Stamp, isSuspect: Bool, entry: DocumentEntry, opened: [OpenedBlock],
-        isUnread: Bool = false
+        isUnread: Bool = false, memory: RecordMemory? = nil
     ) {
+        self.memory = memory
         self.isUnread = isUnread
         self.at = at
         self.stamp = stamp
@@ -269,9 +271,12 @@ package struct ReadRecord {
 
     /// The record after each of its documents.
     package var versions: some Collection<ReadRecord> {
-        documents.indices.lazy.map { last in
+        // Each version extends the merge of the one before it.
+        let memory = RecordMemory()
+        return documents.indices.lazy.map { last in
             var version = self
             version.documents = Array(documents[...last])
+            version.documents[0].memory = memory
             return version
         }
     }
@@ -322,8 +327,13 @@ package struct ReadRecord {
     }
 
     package func history(_ rendering: Rendering) -> [HistoryAnswer] {
-        documents.map { document in
+        let byDot = documents.count > 1 ? Dictionary(grouping: state.written, by: \.dot) : [:]
+        return documents.map { document in
             let writes = document.entry.writes + document.openedWrites
+            func values(replacedBy isIncluded: (Write) -> Bool) -> [RecordState.Written] {
+                Set(writes.filter(isIncluded).flatMap(\.replaces)).sorted().flatMap { byDot[$0] ?? [] }
+            }
+            let removed = values { $0.value == nil }.filter { $0.field != RecordField.cancelled }
             let reason = writes.first { kind.field($0.field)?.role == .correctionReason }?.value
             var line = HistoryAnswer(
                 act: (document.entry.asksForCancellation ? DocumentAct.cancel : document.entry.act).word,
@@ -332,17 +342,16 @@ package struct ReadRecord {
                 at: Moments.text(milliseconds: document.stamp.milliseconds), isClockSuspect: document.isSuspect,
                 reason: reason?.plainText ?? "",
                 written: rendering.fields(Self.written(writes), kind: document.entry.kind),
-                removed: rendering.fields(removed(by: writes), kind: document.entry.kind))
-            line.replaced = replaced(by: writes, rendering)
+                removed: rendering.fields(Self.grouped(removed.map { ($0.field, $0.value) }), kind: document.entry.kind)
+            )
+            line.replaced = replaced(values { $0.value != nil }, rendering)
             return line
         }
     }
 
-    /// Returns the values that the writes replaced by others; null if there are none. Sets have no replaced values.
-    private func replaced(by writes: [Write], _ rendering: Rendering) -> JSONValue {
-        let gone = Set(writes.filter { $0.value != nil }.flatMap(\.replaces))
-        guard !gone.isEmpty else { return .null }
-        let values = state.written.filter { gone.contains($0.dot) && kind.field($0.field)?.accumulates == false }
+    /// Renders the values that a document replaced by others; null if there are none. Sets have no replaced values.
+    private func replaced(_ gone: [RecordState.Written], _ rendering: Rendering) -> JSONValue {
+        let values = gone.filter { kind.field($0.field)?.accumulates == false }
         let fields = Self.grouped(values.map { ($0.field, $0.value) }).map { shown -> JSONValue.Member in
             let (field, path) = rendering.field(shown.field, of: kind.code)
             let values = shown.values.map { rendering.value($0, of: field) }
@@ -353,13 +362,6 @@ package struct ReadRecord {
 
     private static func written(_ writes: [Write]) -> [ShownField] {
         grouped(writes.compactMap { write in write.value.map { (write.field, $0) } })
-    }
-
-    /// Returns the values that the writes removed without a replacement.
-    private func removed(by writes: [Write]) -> [ShownField] {
-        let gone = Set(writes.filter { $0.value == nil }.flatMap(\.replaces))
-        let values = state.written.filter { gone.contains($0.dot) && $0.field != RecordField.cancelled }
-        return Self.grouped(values.map { ($0.field, $0.value) })
     }
 
     static func grouped(_ values: [(FieldNumber, Value)]) -> [ShownField] {

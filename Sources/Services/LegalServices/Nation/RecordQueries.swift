@@ -186,7 +186,8 @@ package struct RecordQueries {
         let documents = stored.documents.map { document in
             ReadDocument(
                 at: document.at, stamp: document.stamp, isSuspect: document.isSuspect, entry: document.entry,
-                opened: document.opened.filter { !$0.isOfDestroyedPerson }, isUnread: !document.unread.isEmpty)
+                opened: document.opened.filter { !$0.isOfDestroyedPerson }, isUnread: !document.unread.isEmpty,
+                memory: document.memory)
         }
         var names = stored.authors.mapValues { AuthorName(place: $0.territory, seat: $0.seat) }
         names[.centre] = .centre

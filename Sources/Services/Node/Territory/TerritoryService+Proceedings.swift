@@ -192,8 +192,10 @@ extension TerritoryService: OpenProceedings.Cards {
         let names = [first.entry.sender + "/" + first.entry.document] + card.numbers
         var found: [LogAddress] = []
         // A corrected card can have reopened another proceeding before.
-        for version in card.versions where card.edition.validityReference(of: card.kind.code) != nil {
-            if let former = try proceeding(concerning: version) { found.append(former.opening.documents[0].at) }
+        if card.edition.validityReference(of: card.kind.code) != nil {
+            for version in card.versions {
+                if let former = try proceeding(concerning: version) { found.append(former.opening.documents[0].at) }
+            }
         }
         for (kind, path) in card.edition.fieldsResting(on: card.kind.code) {
             for name in names { found += try openings(kind: kind, path: path, text: name) }

@@ -141,7 +141,8 @@ extension TerritoryService {
     /// id.
     func records(linkedTo opening: LogAddress) throws(NodeError) -> [ReadRecord] {
         let stored = try NodeError.translated(node.store.record(opening: opening))
-        let documents = try stored.map { one throws(NodeError) in try judged(one) }.compactMap(\.self)
+        let memory = node.opener.memories?.memory(of: opening, documents: stored.count)
+        let documents = try stored.map { one throws(NodeError) in try judged(one, memory) }.compactMap(\.self)
         guard documents.count(where: \.entry.act.opens) > 1 else {
             return try record(of: documents, stored).map { [$0] } ?? []
         }
@@ -187,8 +188,8 @@ extension TerritoryService {
     }
 
     /// Returns a document of a record, with the mark of damage. Throws if the entry cannot be decoded.
-    private func judged(_ stored: StoredEntry) throws(NodeError) -> ReadDocument? {
-        guard var read = document(stored) else {
+    private func judged(_ stored: StoredEntry, _ memory: RecordMemory?) throws(NodeError) -> ReadDocument? {
+        guard var read = document(stored, memory: memory) else {
             // Without this entry, the record would show values that it has replaced.
             _ = try decode(stored.bytes, at: stored.at)
             return nil
@@ -201,13 +202,19 @@ extension TerritoryService {
         return read
     }
 
-    func document(_ stored: StoredEntry) -> ReadDocument? {
-        guard let entry = try? EntryCodec.decode(stored.bytes), case .document(let document) = entry.body else {
-            return nil
+    func document(_ stored: StoredEntry, memory: RecordMemory? = nil) -> ReadDocument? {
+        let salt = stored.nonceSalt ?? 0
+        func open() -> RecordMemory.Opened? {
+            guard let entry = try? EntryCodec.decode(stored.bytes), case .document(let document) = entry.body else {
+                return nil
+            }
+            return (entry.stamp, document, node.opener.open(document, at: stored.at, salt: salt))
         }
-        return ReadDocument(
-            at: stored.at, stamp: entry.stamp, isSuspect: false, entry: document,
-            opened: node.opener.open(document, at: stored.at, salt: stored.nonceSalt ?? 0))
+        let read = memory == nil ? open() : memory?.document(at: stored.at, bytes: stored.bytes, salt: salt, open: open)
+        return read.map {
+            ReadDocument(
+                at: stored.at, stamp: $0.stamp, isSuspect: false, entry: $0.entry, opened: $0.blocks, memory: memory)
+        }
     }
 
     // MARK: Discrepancies
