@@ -8,6 +8,8 @@ import StoreBase
 extension TerritoryService {
     /// Earlier cards with one search term that a test about a person reads. Thousands can have the number `б/н`.
     private static let comparedCards = 16
+    /// Cards with one key that a test without a person reads. A case can have thousands of offences.
+    private static let firstCards = 64
 
     /// Returns true if another of the territory's cards can have a key of this one that must be unique.
     func mayBeDuplicate(_ document: ReadDocument, _ law: NationLaw) throws(NodeError) -> Bool {
@@ -33,13 +35,26 @@ extension TerritoryService {
         let peers = searches.isEmpty ? nil : try peers(of: record, own.values, searches)
         var findings: [Law.Finding] = []
         for (test, search) in tests {
-            let view = ShardView(referenced: own, cards: self, peers: search.subject == nil ? nil : peers)
+            let compared = search.subject == nil ? try firstOfMany(search, like: own) : peers
+            let view = ShardView(referenced: own, cards: self, peers: compared)
             let finding = NationalRules.finding(
                 of: test, about: own, in: view, edition: record.edition, today: Day(milliseconds: now()))
             if let failure = view.failure { throw failure }
             if let finding { findings.append(finding) }
         }
         return findings
+    }
+
+    /// Returns the first cards with a card's key, as many as the centre compares. Nil if there are no more than that.
+    private func firstOfMany(_ search: NationalTest.Search, like own: NationRecord) throws(NodeError) -> [ReadRecord]? {
+        guard let key = search.key, let text = own.values.text(key.own) else { return nil }
+        let found = try openings(kind: own.kind, path: key.otherPath, text: text)
+        guard found.count > Self.firstCards else { return nil }
+        var first: [ReadRecord] = []
+        for opening in found.prefix(Self.firstCards) {
+            first += try records(linkedTo: opening).filter { $0.kind.code == own.kind }
+        }
+        return first
     }
 
     /// Returns the card after the latest earlier ones of its kind that share a compared key, or a number of its person.
