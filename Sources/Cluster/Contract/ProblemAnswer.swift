@@ -61,6 +61,8 @@ package struct ProblemAnswer: ContractValue, Error {
     package var local: RecordListAnswer?
     /// Facts about the applicant, if a certificate is refused.
     package var forOfficer: ApplicantRemarks?
+    /// Stable code that narrows `code`, such as `office-closed`; nil for most problems.
+    package var cause: String?
 
     package init(
         code: String, status: Int, title: String, detail: Sentence, remedy: Sentence = "", field: String = "",
@@ -108,6 +110,7 @@ package struct ProblemAnswer: ContractValue, Error {
         approval = try fields.optionalCount("approval")
         local = try fields.optionalValue("local")
         forOfficer = try fields.optionalValue("for_officer")
+        cause = try fields.optionalText("cause")
     }
 
     package var json: JSONValue {
@@ -127,6 +130,7 @@ package struct ProblemAnswer: ContractValue, Error {
         if let approval { members.append(.init("approval", .count(approval))) }
         if let local { members.append(.init("local", local.json)) }
         if let forOfficer { members.append(.init("for_officer", forOfficer.json)) }
+        if let cause { members.append(.init("cause", .string(cause))) }
         return .object(members)
     }
 }
@@ -144,10 +148,14 @@ extension ProblemAnswer: DescribedValue {
                 "detail_template": .anyObject, "remedy_template": .anyObject, "words": .anyObject,
                 "first_halves": .list(.reference(OfficerSecretsAnswer.self)), "approval": .count,
                 "local": .reference(RecordListAnswer.self), "for_officer": .reference(ApplicantRemarks.self),
+                "cause": .string,
             ]))
 }
 
 extension ProblemAnswer {
-    /// Remedy at a closed office. Clients recognise it, because no repetition helps there.
-    package static let closedOfficeRemedy = "Submit the remaining documents at the successor or another open office."
+    /// Value of `cause` at a closed office.
+    package static let officeClosed = "office-closed"
+
+    /// True if the node's office is closed, so that no repetition helps there.
+    package var isOfClosedOffice: Bool { cause == Self.officeClosed }
 }

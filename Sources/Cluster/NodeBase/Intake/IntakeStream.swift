@@ -418,7 +418,8 @@ extension NodeError {
         case .readOnly(let reason) where SeatClosure(reason)?.isOfOffice == true:
             self.init(
                 .readOnly, "This node stores no documents now, and this one was not stored: \(reason)",
-                remedy: Sentence(ProblemAnswer.closedOfficeRemedy))
+                remedy: "Submit the remaining documents at the successor or another open office.")
+            cause = ProblemAnswer.officeClosed
         case .readOnly(let reason):
             self.init(
                 .readOnly, "This node stores no documents now, and this one was not stored: \(reason)",

@@ -11,6 +11,7 @@ extension NodeError {
         problem.firstHalves = firstHalves
         problem.approval = approval
         problem.forOfficer = forOfficer
+        problem.cause = cause
         return problem
     }
 }

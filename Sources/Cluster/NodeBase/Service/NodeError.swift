@@ -63,6 +63,8 @@ package struct NodeError: Error, Hashable, Sendable {
     package var approval: UInt64?
     /// Facts about the applicant, if a certificate is refused.
     package var forOfficer: ApplicantRemarks?
+    /// Value of `ProblemAnswer.cause`.
+    package var cause: String?
 
     package init(
         _ code: Code, _ sentence: Sentence, remedy: Sentence = "", field: String = "", isDefinite: Bool = true,

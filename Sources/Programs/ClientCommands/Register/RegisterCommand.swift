@@ -162,6 +162,7 @@ package struct RegisterCommand: NodeCommand {
                 try await run.send(source, by: client, kind: only, control: totals?.text, language: wording.parameter)
             }
         } catch let problem as ProblemAnswer {
+            run.isOfficeClosed = problem.isOfClosedOffice
             failure = Failure(ProblemText.text(problem, in: words))
         } catch let unreachable as Failure {
             failure = unreachable
@@ -176,7 +177,7 @@ package struct RegisterCommand: NodeCommand {
         if isOnlyChecked, source.counts.requests > 1 { Console.complain(RegisterWords.checkedInParts[words]) }
         if var failure {
             if !isOnlyChecked, run.accepted + run.duplicates > 0, !failure.remedy.contains(run.repetition),
-                failure.remedy != ProblemAnswer.closedOfficeRemedy
+                !run.isOfficeClosed
             {
                 failure.remedy += " " + run.repetition
             }

@@ -40,6 +40,8 @@ struct RegisterRun {
     private var refusedByNode: UInt64 = 0
     /// True if the node stores nothing. A valid document without warnings then gets no result.
     var isOnlyChecked = false
+    /// True if the closure of the node's office has ended the run.
+    var isOfficeClosed = false
     var skippedSheets: [String] = []
     /// Second reader of the file, which fills `sent` as results arrive. A request can thus be larger than the memory.
     var replay = DocumentInput.end
@@ -164,11 +166,11 @@ struct RegisterRun {
             try receipts?.append(acknowledged)
             _ = sent.line(answered)
         }
+        if let stopped { isOfficeClosed = stopped.isOfClosedOffice }
         return stopped.map { problem in
             Failure(
                 "The node stopped accepting documents after line \(lastLine): \(problem.detail)",
-                remedy: problem.remedy.text == ProblemAnswer.closedOfficeRemedy
-                    ? problem.remedy.text : "\(problem.remedy) \(repetition)")
+                remedy: problem.isOfClosedOffice ? problem.remedy.text : "\(problem.remedy) \(repetition)")
         }
     }
 
