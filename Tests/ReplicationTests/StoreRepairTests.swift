@@ -4,6 +4,7 @@ import NodeBase
 import Storage
 import TestSupport
 import Testing
+import Wire
 
 @testable import Replication
 
@@ -36,6 +37,21 @@ struct StoreRepairTests {
         #expect(fit(21, term: 3) == .replacingLog(HardState(term: 4, vote: 2, last: 21)))
         #expect(fit(18, term: 4) == .replacingLog(HardState(term: 4, vote: 2, last: 18)))
         #expect(fit(30, term: 6) == .replacingLog(HardState(term: 6, vote: nil, last: 30)))
+    }
+
+    @Test func onlyASoundMemberIsASource() {
+        let sources = SnapshotSources(membership: Membership(voters: [1, 2, 3]), first: 10)
+        func isSource(_ change: (inout PeerState) -> Void) -> Bool {
+            var peer = PeerState(replica: 2, name: "centre-2", address: "", applied: 10, term: 4, leader: nil)
+            peer.upgrade = .current
+            change(&peer)
+            return sources.includes(peer)
+        }
+        #expect(isSource { _ in })
+        #expect(!isSource { $0.hasDamagedStore = true })
+        #expect(!isSource { $0.wantsCopy = true })
+        #expect(!isSource { $0.applied = 9 })
+        #expect(!isSource { $0.replica = 4 })
     }
 
     @Test func onlyRepairsInARowAreDelayed() {

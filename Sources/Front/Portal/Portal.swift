@@ -103,7 +103,9 @@ package struct Portal: Service {
             logger.warning("\(warning)")
             answering.certificate.report(warning)
         }
-        if network.isLocal, access.routes == .all, !network.requiresCertificates, !node.officers.areRequired {
+        if network.isLocal, access.routes == .all, !network.requiresCertificates, !node.officers.areRequired,
+            node.condition.outage?.cause != .damagedStore
+        {
             logger.warning(
                 """
                 every program on this machine can read and change records at \(network.url). To open only the \

@@ -48,7 +48,11 @@ extension Answering {
     /// - Parameter question: request of a caller on another machine, who needs the right to see the state of the nodes;
     ///   nil for a program on this machine.
     func metrics(for question: Question?) async throws(ProblemAnswer) -> Reply {
-        if let question { _ = try await judge(question) }
+        if let question {
+            // A node without its store knows neither its officers nor whether they are required.
+            guard node.condition.outage?.cause != .damagedStore else { throw .needsOfficer(.showNode) }
+            _ = try await judge(question)
+        }
         return await QuestionThreads.of(.showNode).answer {
             do throws(NodeError) {
                 let status = try await statusMetrics()

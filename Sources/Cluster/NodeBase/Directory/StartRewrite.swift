@@ -2,7 +2,7 @@ import CentreState
 import Contract
 import Foundation
 package import Logging
-import Storage
+package import Storage
 import TerritoryShard
 
 /// Step of a start that rewrites databases without page checksums.
@@ -18,7 +18,10 @@ package struct StartRewrite {
     /// failed rewrite leaves the old files, with a warning.
     ///
     /// Throws only if a sync has failed, or if the keyring cannot be opened again.
-    package static func run(_ files: OpenedFiles, logger: Logger) throws(NodeError) {
+    ///
+    /// - Returns: the first error of the rewrite, which can report damage that no reader has met.
+    @discardableResult
+    package static func run(_ files: OpenedFiles, logger: Logger) throws(NodeError) -> StorageError? {
         try NodeError.translated(StartRewrite(files, old: files.oldFiles, logger: logger).run())
     }
 
@@ -30,19 +33,22 @@ package struct StartRewrite {
 
     private var directory: NodeDirectory { files.directory }
 
-    func run() throws(StorageError) {
+    @discardableResult
+    func run() throws(StorageError) -> StorageError? {
         let found = findOldFiles()
         guard !found.isEmpty else {
             // A history that stays only delays a later turn.
             try? SmallFile.remove([directory.rewriteHistory])
-            return
+            return nil
         }
         var state = OldFiles.State(history: old.loadHistory(), takesTurns: takesTurns)
+        var failure: StorageError?
         let bytes = found.reduce(0) { $0 + $1.bytes }
         switch state.history.start(bytes: bytes, takesTurns: state.takesTurns, now: SystemClock.wallMilliseconds) {
         case .rewrite where found.contains(where: old.hasSpace):
             state.history.beginAttempt()
-            state.failure = try attempt(found, state.history).map { Self.describe($0) }
+            failure = try attempt(found, state.history)
+            state.failure = failure.map { Self.describe($0) }
             state.history.endAttempt(at: SystemClock.wallMilliseconds)
         case .rewrite, .awaitTurn: break
         case .skip: state.failure = Self.interrupted
@@ -56,6 +62,7 @@ package struct StartRewrite {
         state.files = findOldFiles()
         old.replace(with: state)
         if let warning = old.warning { logger.warning("\(warning)") }
+        return failure
     }
 
     /// A file whose header cannot be read does not count. Opening it reports the fault.

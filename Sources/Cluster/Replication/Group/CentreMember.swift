@@ -26,6 +26,7 @@ package struct CentreMember {
     let bundles: BundleMaintenance
     let backups: Backups
     let rewrite: MemberRewrite
+    let damage: StoreDamageWatch
     let stopping: StopSignal
     let logger: Logger
 
@@ -33,8 +34,7 @@ package struct CentreMember {
         files: OpenedFiles, own: OwnCertificate, store: CentreStore, node: CentreNode, peers: Peers,
         renewal: CertificateRenewal, messages: GroupMessages, sessions: Sessions, repair: StoreRepair,
         rivals: RivalCentres, adoption: AuthorityAdoption, erasure: KeyErasure, bundles: BundleMaintenance,
-        backups: Backups, rewrite: MemberRewrite,
-        stopping: StopSignal, logger: Logger
+        backups: Backups, rewrite: MemberRewrite, damage: StoreDamageWatch, stopping: StopSignal, logger: Logger
     ) {
         self.files = files
         self.own = own
@@ -51,6 +51,7 @@ package struct CentreMember {
         self.bundles = bundles
         self.backups = backups
         self.rewrite = rewrite
+        self.damage = damage
         self.stopping = stopping
         self.logger = logger
     }
@@ -101,6 +102,7 @@ package struct CentreMember {
     private func ownState() -> PeerState {
         var state = messages.ownState()
         state.report = NodeReport(files, own, backups)
+        if damage.finding != nil { state.report?.damagedFile = SnapshotSources.storeName }
         rewrite.describe(in: &state)
         return state
     }

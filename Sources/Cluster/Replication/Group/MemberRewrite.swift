@@ -101,7 +101,7 @@ package final class MemberRewrite: Sendable {
         } else if let peer = peers.lastState(of: id), let report = peer.report {
             member.isHealthy =
                 peer.upgrade == .current && published.caughtUp.contains(id) && !peer.isStalled && !peer.isLagging
-                && !peer.wantsCopy && peer.failedBatch == 0
+                && !peer.wantsCopy && peer.failedBatch == 0 && report.damagedFile.isEmpty
             (member.lacksChecksums, member.awaitsRewrite) = (report.lacksChecksums, peer.awaitsRewrite)
         } else {
             member.isConnected = false

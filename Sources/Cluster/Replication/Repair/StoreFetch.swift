@@ -35,6 +35,9 @@ package final class StoreFetch: Sendable {
     /// Time without an offer after which the log names the ways to continue without one.
     private static let patience = Duration.seconds(60)
 
+    /// Time without a sound member after which a member that can run on its store does so again.
+    private static let returnTime = Duration.seconds(15)
+
     package init(
         _ files: OpenedFiles, own: OwnCertificate, order: StoreRepairOrder, stopping: StopSignal, logger: Logger
     ) throws(NodeError) {
@@ -74,7 +77,8 @@ package final class StoreFetch: Sendable {
             + "That fails if no other member has a sound store. \(StoreDamageWatch.remedy)"
     }
 
-    /// Runs until the node stops or a snapshot has arrived. The node must then start again, unless it was stopped.
+    /// Runs until the node stops, a snapshot has arrived, or the repair is postponed. The node must then start again,
+    /// unless it was stopped.
     ///
     /// - Parameter onListening: called when other members can connect.
     package func run(onListening: () -> Void) async throws {
@@ -101,16 +105,35 @@ package final class StoreFetch: Sendable {
 
     private func waitForSnapshot() async throws(StorageError) {
         var isLogged = false
+        var lastSource = begun
         while (try? await Task.sleep(for: .milliseconds(100))) != nil {
             if let head = receiver.head {
                 if try fit(head) != .tooOld { return }
                 receiver.discard()
+            }
+            if SnapshotSources(membership: log.membership, first: firstUsable).isConnected(to: peers) {
+                lastSource = .now
+            } else if order.damage?.need == .preferred, .now - lastSource > Self.returnTime {
+                return try postpone()
             }
             if !isLogged, .now - begun > order.pause + Self.patience, !hasOffer.load(ordering: .relaxed) {
                 isLogged = true
                 logger.error("no member has offered a Raft snapshot yet. \(report)")
             }
         }
+    }
+
+    private func postpone() throws(StorageError) {
+        var order = order
+        order.postpone()
+        try order.save(files.directory)
+        logger.error("no member with a sound store is connected: this node serves the sound pages of its own meanwhile")
+    }
+
+    /// Lowest index of a snapshot after which this member can apply its log.
+    private var firstUsable: LogIndex {
+        // A keyring that cannot be read stops the node with the first offer.
+        min(max(log.base.mark.index, (try? keys.firstReplayable()) ?? 0), log.last)
     }
 
     private func fit(_ head: SnapshotHead) throws(StorageError) -> SnapshotFit {
@@ -165,10 +188,8 @@ package final class StoreFetch: Sendable {
     private var wantsSnapshot: Bool { receiver.head == nil && .now - begun >= order.pause }
 
     private func ownState() -> PeerState {
-        // A keyring that cannot be read stops the node with the first offer.
-        let first = max(log.base.mark.index, (try? keys.firstReplayable()) ?? 0)
         var state = PeerState(
-            replica: peers.own.replica, name: peers.own.name, address: peers.own.address, applied: min(first, log.last),
+            replica: peers.own.replica, name: peers.own.name, address: peers.own.address, applied: firstUsable,
             term: log.hardState.term, leader: nil)
         let hasLeader = peers.connected().contains { peers.lastState(of: $0)?.leader == $0 }
         state.wantsCopy = wantsSnapshot && (hasLeader || .now - begun > Self.electionTime)
@@ -212,9 +233,13 @@ package final class StoreFetch: Sendable {
 }
 
 extension Peers {
-    /// Says that a connected member repairs its store; nil for any other member.
+    /// Says that a connected member has a damaged store; nil for any other member.
     package func repairNotice(of member: ReplicaID) -> String? {
-        guard let state = lastState(of: member), state.hasDamagedStore else { return nil }
+        guard let state = lastState(of: member) else { return nil }
+        if state.report?.damagedFile == SnapshotSources.storeName {
+            return "\(state.name) has a damaged store, and has not begun its repair: see `esep node status` there"
+        }
+        guard state.hasDamagedStore else { return nil }
         return "\(state.name) has a damaged store, and does not vote until it has repaired it from a Raft snapshot: "
             + "see `esep node status` there"
     }

@@ -8,10 +8,20 @@ import Storage
 /// The order names the store by its inode. It therefore ends when another file takes the store's place, and a crash
 /// cannot separate the two steps. A lost order is harmless, because the damage is found again.
 package struct StoreRepairOrder: Codable, Equatable, Sendable {
+    enum Need: String, Codable, Sendable {
+        /// The member cannot run on its store, and waits for a snapshot.
+        case required
+        /// The member fetches a snapshot, but returns to its store if no member can send one.
+        case preferred
+        /// The member runs on its store until a member can send a snapshot.
+        case postponed
+    }
+
     struct Damage: Codable, Equatable, Sendable {
         var finding: String
         var inode: UInt64
         var foundSeconds: UInt64
+        var need = Need.required
     }
 
     /// Nil while no repair is due.
@@ -35,15 +45,19 @@ package struct StoreRepairOrder: Codable, Equatable, Sendable {
         self.damage = damage
     }
 
+    mutating func postpone() { damage?.need = .postponed }
+
     mutating func countAttempt(nowSeconds: UInt64) { (repairs, repairedSeconds) = (repairs + 1, nowSeconds) }
 }
 
 extension StoreRepairOrder {
     /// Stores an order for the present store.
-    static func give(in directory: NodeDirectory, finding: String) throws(StorageError) {
+    static func give(in directory: NodeDirectory, finding: String, need: Need = .required) throws(StorageError) {
         var order = load(directory)
         order.begin(
-            Damage(finding: finding, inode: inode(directory.store) ?? 0, foundSeconds: SystemClock.wallSeconds))
+            Damage(
+                finding: finding, inode: inode(directory.store) ?? 0, foundSeconds: SystemClock.wallSeconds, need: need)
+        )
         try order.save(directory)
     }
 

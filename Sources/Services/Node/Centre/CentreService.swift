@@ -105,7 +105,8 @@ final class CentreService: SignalledNode {
             files, names: httpNames, authority: authority, node: own.identity, logger: logger)
         self.api = api
         let authorities = try NodeCertificates.firstAuthorityKeys(of: own.identity)
-        try StartRewrite.run(files, logger: logger)
+        // The rewrite would end the order to repair the store, which names the present file.
+        if damage.finding == nil { damage.note(failure: try StartRewrite.run(files, logger: logger)) }
         let parts = try place.opening { () throws(StorageError) in
             try damage.opening { () throws(StorageError) in
                 try CentreParts(files, catalogue, authorities: authorities, replica: replica, salt: salt, logger)
@@ -190,7 +191,7 @@ final class CentreService: SignalledNode {
 
     /// Returns true if the next start can repair the cause of a failure.
     private func restartsAfterFailure() -> Bool {
-        let isOrdered = fileRepair.orderRestart(index: store.index) || (try? damage.orderRepair()) == true
+        let isOrdered = fileRepair.orderRestart(index: store.index) || (try? damage.orderRepairAfterFailure()) == true
         return isOrdered && stopping.allowsRestart && outside.end == nil
     }
 
@@ -213,7 +214,7 @@ final class CentreService: SignalledNode {
                 group.addTask { await self.scan.run() }
                 group.addTask { await self.storedOutage.watch(self.store, self.node) }
                 group.addTask { await self.jumps.watch(self.logger) { self.restart.reopen() } }
-                group.addTask { try await self.damage.run(self.node, self.restart) }
+                group.addTask { try await self.damage.run(self.node, self.peers, self.restart) }
                 group.addTask { try await self.fileRepair.watchKeyring() }
                 group.addTask { try await self.stopping.wait() }
                 // Every end must close the listener, because the task that watches the listener waits for that.
@@ -301,8 +302,7 @@ extension CentreService {
         return CentreMember(
             files: files, own: own, store: store, node: node, peers: peers, renewal: renewal, messages: messages,
             sessions: sessions, repair: repair, rivals: rivals, adoption: adoption, erasure: erasure, bundles: bundles,
-            backups: backups, rewrite: rewrite,
-            stopping: stopping, logger: logger)
+            backups: backups, rewrite: rewrite, damage: damage, stopping: stopping, logger: logger)
     }
 
     private var sessions: Sessions {

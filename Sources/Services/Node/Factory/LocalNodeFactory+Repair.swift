@@ -17,7 +17,10 @@ extension LocalNodeFactory {
         do throws(NodeError) {
             return try CentreService(files, catalogue: catalogue, httpNames: httpNames, damage: damage, logger: logger)
         } catch {
-            if try NodeError.translated(damage.orderRepairAfterFailedStart()), let order = try damage.dueRepair() {
+            let isDamage = error.code == .damaged
+            if try NodeError.translated(damage.orderRepairAfterFailedStart(isDamage: isDamage)),
+                let order = try damage.dueRepair()
+            {
                 return try RepairingCentre(files, order: order, catalogue: catalogue, logger: logger)
             }
             var error = error
