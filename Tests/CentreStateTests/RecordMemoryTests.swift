@@ -63,6 +63,8 @@ struct RecordMemoryTests {
         let expected = view(plain)
         try #require(view(kept) == expected)
         try #require(kept.resolvingNames.map(\.entry) == plain.resolvingNames.map(\.entry))
+        let writes = plain.flatMap(\.entry.writes)
+        try #require(StableEntryNames(kept).added(to: writes) == StableEntryNames(plain).added(to: writes))
         try #require(kept.resolvingNames.merged(as: kind) == expected)
         let ordered = plain.sorted { ($0.stamp, $0.at) < ($1.stamp, $1.at) }
         let versions = (1..<ordered.count).map { Values(view(Array(ordered.prefix($0))).shownValues) }
@@ -102,6 +104,49 @@ struct RecordMemoryTests {
         #expect(memory.work.mapped == 3)
         #expect(sums([1, 5, 3], from: 0) == [1, 6, 9])
         #expect(sums([1, 5, 3], from: 1) == [2, 7, 10])
+    }
+
+    private func document(_ number: Int, _ writes: [Write]) -> Document {
+        let entry = DocumentEntry(
+            act: number == 1 ? .register : .correct, record: RecordID(high: 1, low: 1), kind: kind.code,
+            edition: law.catalogue.newest.from, number: Serial(year: 2026, serial: UInt32(number)), sender: "MVD",
+            document: "d\(number)", writes: writes, blocks: [])
+        return Document(
+            at: LogAddress(author: AuthorNumber(2), index: EntryIndex(number)),
+            stamp: Stamp(milliseconds: UInt64(number)), entry: entry)
+    }
+
+    @Test func anEarlierVersionHasTheReasonsOfAllItsCorrections() throws {
+        let reason = try #require(kind.field(role: .correctionReason)).number
+        let documents = (1...50).map { number in
+            document(number, [Write(field: reason, place: 0, value: .text(number < 45 ? "ERR" : "OTHER"))])
+        }
+        let last = try #require(documents.formerValues(as: kind) { _ in false }.last)
+        #expect(last[reason].map(\.value) == [.text("ERR"), .text("OTHER")])
+    }
+
+    private func read(_ bytes: [UInt8], into memory: RecordMemory) {
+        let one = document(1, [])
+        _ = memory.document(at: one.at, bytes: bytes, salt: 0) { (one.stamp, one.entry, []) }
+    }
+
+    @Test func recordsWithLargeDocumentsAreEvictedBySize() throws {
+        let (memories, bytes) = (RecordMemories(), [UInt8](repeating: 0, count: 2 << 20))
+        for index in 1...EntryIndex(10) {
+            let opening = LogAddress(author: AuthorNumber(2), index: index)
+            read(bytes, into: try #require(memories.memory(of: opening, documents: 8)))
+        }
+        #expect(memories.count == 3)
+    }
+
+    @Test func aReaderThatKeepsAForgottenMemoryDecryptsAgain() throws {
+        let memories = RecordMemories()
+        let memory = try #require(memories.memory(of: document(1, []).at, documents: 8))
+        for _ in 1...2 { read([1], into: memory) }
+        #expect(memory.work.opened == 1)
+        memories.forget()
+        for _ in 1...2 { read([1], into: memory) }
+        #expect(memory.work.opened == 2)
     }
 
     @Test func onlyTheLatestLargeRecordsAreKept() {

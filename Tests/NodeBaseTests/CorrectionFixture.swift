@@ -156,6 +156,13 @@ final class CorrectionFixture {
         return record
     }
 
+    /// Returns the record as a node reads a large one.
+    func caching(_ record: Record, in memory: RecordMemory) -> Record {
+        var record = record
+        record.documents[0].memory = memory
+        return record
+    }
+
     func amendment(of record: Record) throws -> Amendment {
         let read = ReadRecord(documents: record.documents, confirmed: nil, findings: [], names: [:], law: law)
         return Amendment(

@@ -20,8 +20,12 @@ extension DocumentEntry {
 
     fileprivate func entries(markedAt place: UInt16) -> [LogAddress] {
         guard act == .correct else { return [] }
-        return writes.filter { $0.field == RecordField.cancelled }.flatMap(\.replaces).filter { $0.place == place }
-            .map(\.at)
+        // Each merge asks every document, and few have a mark, so this allocates nothing for the others.
+        var marked: [LogAddress] = []
+        for write in writes where write.field == RecordField.cancelled {
+            for dot in write.replaces where dot.place == place { marked.append(dot.at) }
+        }
+        return marked
     }
 }
 

@@ -56,7 +56,7 @@ extension Array where Element: OpenedDocument {
 /// The documents are those of one record, after `resolvingNames`.
 extension Array where Element: OpenedDocument {
     package func merge(as kind: CardKind, isSuspect: (Element) -> Bool = { _ in false }) -> RecordMerge {
-        guard let memory = first?.memory else { return RecordMerge(self, as: kind, isSuspect: isSuspect) }
+        guard count > 1, let memory = first?.memory else { return RecordMerge(self, as: kind, isSuspect: isSuspect) }
         return memory.merge(plain(in: orderByStamp, isSuspect: isSuspect), as: kind, resolves: false)
     }
 

@@ -8,12 +8,16 @@ package final class RecordMemories: Sendable {
         var opening: LogAddress
         var documents: Int
         var memory: RecordMemory
+
+        var bytes: Int { documents * RecordMemories.documentBytes + memory.bytes }
     }
 
     /// Fewest documents of a record that is kept.
     private static let leastDocuments = 8
-    /// Most documents of all records but the last one. A document needs some 10 KB.
-    private static let mostDocuments = 4_096
+    /// Estimated bytes that a document needs besides its content.
+    private static let documentBytes = 10_000
+    /// Most bytes of all records but the last one. Reading that record needs its memory in any case.
+    private static let mostBytes = 40 << 20
 
     /// The least recently used record comes first.
     private let records = Mutex<[Kept]>([])
@@ -30,8 +34,12 @@ package final class RecordMemories: Sendable {
         guard documents >= Self.leastDocuments else { return nil }
         return records.withLock { records in
             let known = records.lastIndex { $0.opening == opening }.map { records.remove(at: $0) }
-            var total = records.reduce(0) { $0 + $1.documents }
-            while total > Self.mostDocuments { total -= records.removeFirst().documents }
+            var total = 0
+            let lastEvicted = records.lastIndex { kept in
+                total += kept.bytes
+                return total > Self.mostBytes
+            }
+            if let lastEvicted { records.removeFirst(lastEvicted + 1) }
             let memory = known?.memory ?? RecordMemory()
             records.append(Kept(opening: opening, documents: documents, memory: memory))
             return memory
@@ -39,5 +47,7 @@ package final class RecordMemories: Sendable {
     }
 
     /// Drops all records. Call it after a key is deleted.
-    package func forget() { records.withLock { $0 = [] } }
+    package func forget() {
+        for kept in records.withLock({ exchange(&$0, with: []) }) { kept.memory.drop() }
+    }
 }

@@ -27,6 +27,8 @@ package final class RecordMemory: Sendable {
         var history: RecordFold?
         var mapped: [ObjectIdentifier: any Sendable] = [:]
         var work = Work()
+        /// True after `drop`. A reader that still has the memory then adds no decrypted entry.
+        var isDropped = false
     }
 
     private struct Mapped<Input: Sendable, Context: Sendable, Output: Sendable>: Sendable {
@@ -37,14 +39,25 @@ package final class RecordMemory: Sendable {
 
     /// Most documents that extend a merge one by one. Each can need a new merge, so one new merge is cheaper for more.
     private static let mostAppended = 8
-    /// Most values of a note field in an earlier version. Without a limit, the versions would need quadratic space.
-    private static let mostNotes = 32
+    /// Estimated bytes of one value of a version, with its copies in the results of `map`.
+    private static let valueBytes = 128
+    /// Estimated ratio of a decoded and merged document to its encoded bytes.
+    private static let expansion = 8
 
     private let content = Mutex(Content())
+    /// Parts of `bytes`. They are outside the lock, so that no reader of another record waits for a merge.
+    private let documentBytes = Atomic(0)
+    private let versionBytes = Atomic(0)
 
     package init() {}
 
     package var work: Work { content.withLock { $0.work } }
+
+    /// Estimated size of the decrypted entries and of the versions.
+    var bytes: Int { documentBytes.load(ordering: .relaxed) + versionBytes.load(ordering: .relaxed) }
+
+    /// Releases all plaintext, also if a reader still has a reference to this memory.
+    func drop() { content.withLock { $0 = Content(isDropped: true) } }
 
     /// Returns a decoded and decrypted entry. An entry with a block that does not open is tried again each time.
     ///
@@ -58,7 +71,10 @@ package final class RecordMemory: Sendable {
         guard let document = try open() else { return nil }
         content.withLock { content in
             content.work.opened += 1
-            if document.blocks.count == document.entry.blocks.count { content.opened[at] = (bytes, salt, document) }
+            guard !content.isDropped, document.blocks.count == document.entry.blocks.count else { return }
+            let encoded = document.entry.blocks.reduce(bytes.count) { $0 + Int($1.rawLength) }
+            content.opened[at] = (bytes, salt, document)
+            documentBytes.add(Self.expansion * encoded, ordering: .relaxed)
         }
         return document
     }
@@ -134,8 +150,9 @@ package final class RecordMemory: Sendable {
             var fold = content.history.take() ?? RecordFold(Array(documents[..<common]), as: kind, resolves: true)
             for document in documents[common...] {
                 content.work.merged += fold.append(document)
-                content.versions.append(Values(fold.merge.shownValues(notes: Self.mostNotes)))
+                content.versions.append(fold.version)
             }
+            versionBytes.store(Self.valueBytes * content.versions.reduce(0) { $0 + $1.all.count }, ordering: .relaxed)
             fold.adopt(equal: documents)
             content.history = fold
             return content.versions

@@ -19,7 +19,30 @@ package struct StableEntryNames: Sendable {
     package init() {}
 
     package init(_ documents: [some OpenedDocument]) {
-        for document in documents { insert(document) }
+        guard documents.count > 1, let memory = documents[0].memory else {
+            for document in documents { insert(document) }
+            return
+        }
+        // Each name needs a hash of the document id.
+        let known = memory.map(documents.map { NameInputs($0) }, in: NameInputs.Context()) {
+            Self.name(of: documents[$0])
+        }
+        names.reserveCapacity(known.count)
+        addresses.reserveCapacity(known.count)
+        for place in documents.indices { insert(known[place], at: documents[place].at) }
+    }
+
+    /// All that `name(of:)` reads.
+    private struct NameInputs: Equatable, Sendable {
+        struct Context: Equatable, Sendable {}
+
+        let stamp: Stamp
+        let sender: String
+        let document: String
+
+        init(_ one: some OpenedDocument) {
+            (stamp, sender, document) = (one.stamp, one.entry.sender, one.entry.document)
+        }
     }
 
     static func name(of document: some OpenedDocument) -> LogAddress {
@@ -37,10 +60,11 @@ package struct StableEntryNames: Sendable {
         writes.flatMap(\.replaces).map(\.at).filter { $0.author == Self.author && addresses[$0] == nil }
     }
 
-    package mutating func insert(_ document: some OpenedDocument) {
-        let name = Self.name(of: document)
-        names[document.at] = name
-        addresses[name, default: []].append(document.at)
+    package mutating func insert(_ document: some OpenedDocument) { insert(Self.name(of: document), at: document.at) }
+
+    private mutating func insert(_ name: LogAddress, at address: LogAddress) {
+        names[address] = name
+        addresses[name, default: []].append(address)
     }
 
     /// Returns the writes with the names of the values that they replace, after the dots.
@@ -95,7 +119,7 @@ extension Array where Element: OpenedDocument {
     /// The documents of one record, with dots that name the present addresses of its entries. They must not be stored
     /// or resolved again with further documents, because the names of entries that have not arrived are left out.
     package var resolvingNames: [Element] {
-        guard let memory = first?.memory else {
+        guard count > 1, let memory = first?.memory else {
             guard needResolving else { return self }
             let names = StableEntryNames(self)
             return map { names.resolved($0) }

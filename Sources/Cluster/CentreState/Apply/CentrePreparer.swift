@@ -340,15 +340,16 @@ package struct CentrePreparer: Sendable {
 
     /// Returns the fields that later documents have written or removed.
     private static func changed(by documents: [CentreDocument], but first: CentreDocument) -> Set<FieldNumber> {
-        var changed: Set<FieldNumber> = []
-        var last: [FieldNumber] = []
-        for one in documents where one.at != first.at {
-            // Most corrections of a large record write the same fields.
-            let fields = one.writtenFields
-            if fields != last { changed.formUnion(fields) }
-            last = fields
+        // Most corrections of a large record write the same few fields, so a search is faster than a hash.
+        var changed: [FieldNumber] = []
+        func add(_ writes: [Write]) {
+            for write in writes where !changed.contains(write.field) { changed.append(write.field) }
         }
-        return changed
+        for place in documents.indices where documents[place].at != first.at {
+            add(documents[place].entry.writes)
+            for block in documents[place].opened { add(block.writes) }
+        }
+        return Set(changed)
     }
 
     /// Returns the values after each document, in the order of the stamps. Each document counts from the day of its

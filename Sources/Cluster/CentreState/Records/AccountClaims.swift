@@ -28,7 +28,7 @@ extension CentrePreparer {
                 }
             }
             if former.isEmpty { return rules.claims(of: own) }
-            let inputs = OpeningInputs(own, rules.edition(of: own))
+            let inputs = OpeningInputs(own, rules.edition(of: own), of: catalogue)
             let opened = (memory ?? RecordMemory()).map(former.map(\.values), in: inputs) {
                 rules.openingClaims(of: own, in: former[$0].values)
             }

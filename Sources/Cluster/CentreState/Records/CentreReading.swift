@@ -32,6 +32,36 @@ struct CentreReading {
         var holds: [HoldRow] = []
     }
 
+    /// An entry of the archive with all that opening it needs.
+    struct ArchiveRow {
+        /// Nil if the archive lacks the entry.
+        var bytes: [UInt8]?
+        var isSuspect = false
+        var salt: UInt64 = 0
+
+        /// SQL of the columns that `init` reads, for the row `archive` of a query.
+        static let columns = """
+            archive.bytes, EXISTS(SELECT 1 FROM suspect WHERE suspect.at = archive.at),
+                (SELECT salt.salt FROM salt WHERE salt.at BETWEEN ((archive.at >> 40) << 40) AND archive.at
+                    ORDER BY salt.at DESC LIMIT 1)
+            """
+        static let ofEntry = "SELECT \(columns) FROM archive WHERE archive.at = ?"
+        static let ofAmendments = """
+            SELECT \(columns), amendment.at, amendment.year, amendment.serial
+            FROM amendment LEFT JOIN archive ON archive.at = amendment.at
+            WHERE amendment.record = ? ORDER BY amendment.at
+            """
+
+        init() {}
+
+        init(_ row: Statement) {
+            bytes = row.isNull(0) ? nil : row.bytes(0)
+            (isSuspect, salt) = (row.integer(1) != 0, UInt64(bitPattern: row.integer(2)))
+        }
+    }
+
+    private typealias ListedEntry = (at: Int64, confirmed: Serial, row: ArchiveRow?)
+
     func record(_ anchor: Int64) throws -> Record? {
         let select = try connection.statement(
             """
@@ -52,16 +82,17 @@ struct CentreReading {
         let (isAmended, hasHolds) = (select.integer(8) != 0, select.integer(9) != 0)
         select.reset()
         if hasHolds { record.holds = try HoldRows(connection: connection).all(of: anchor) }
-        var entries: [(at: Int64, confirmed: Serial)] = [(anchor, first ?? record.number)]
-        if isAmended { entries += try amendments(of: anchor) }
+        var entries: [ListedEntry] = [(anchor, first ?? record.number, nil)]
+        if isAmended { entries += try store.unread.notingDamage(in: anchor) { try amendments(of: anchor) } }
         // The cache of a request can have plaintext whose key was destroyed since.
         let memories = isAmended && OpenedCards.current == nil ? store.opening.memories : nil
         let memory = memories?.memory(of: LogAddress(packed: anchor), documents: entries.count)
-        for (at, confirmed) in entries {
-            let read = try store.unread.notingDamage(in: anchor) {
-                try document(at, confirmed: confirmed, memory: memory)
+        record.documents.reserveCapacity(entries.count)
+        try store.unread.notingDamage(in: anchor) {
+            for (at, confirmed, row) in entries {
+                guard let read = try document(at, confirmed: confirmed, row: row, memory: memory) else { continue }
+                record.documents.append(read)
             }
-            if let read { record.documents.append(read) }
         }
         if let memory, !record.documents.isEmpty { record.documents[0].memory = memory }
         record.closure = try closure(of: anchor)
@@ -78,9 +109,10 @@ struct CentreReading {
         return record
     }
 
-    private func amendments(of anchor: Int64) throws -> [(at: Int64, confirmed: Serial)] {
-        try connection.rows("SELECT at, year, serial FROM amendment WHERE record = ? ORDER BY at", anchor) { row in
-            (at: row.integer(0), confirmed: Serial(year: UInt16(row.integer(1)), serial: UInt32(row.integer(2))))
+    /// Reads the amendments with their entries. One statement for each would cost several times as much.
+    private func amendments(of anchor: Int64) throws -> [ListedEntry] {
+        try connection.rows(ArchiveRow.ofAmendments, anchor) { row -> ListedEntry? in
+            (row.integer(3), Serial(year: UInt16(row.integer(4)), serial: UInt32(row.integer(5))), ArchiveRow(row))
         }
     }
 
@@ -94,12 +126,19 @@ struct CentreReading {
     }
 
     /// Returns the document at an address, or nil if the entry is no document.
-    func document(_ at: Int64, confirmed: Serial, memory: RecordMemory? = nil) throws -> CentreDocument? {
+    ///
+    /// - Parameter row: the entry, if the caller has read it.
+    func document(_ at: Int64, confirmed: Serial, row: ArchiveRow? = nil, memory: RecordMemory? = nil) throws
+        -> CentreDocument?
+    {
         var found: CentreDocument
         if let new = newCards[at], case .document(let document) = new.body {
             found = CentreDocument(new, document, confirmed: confirmed)
         } else {
-            func open() throws -> CentreDocument? { try archived(LogAddress(packed: at), confirmed: confirmed, memory) }
+            func open() throws -> CentreDocument? {
+                let stored = try row ?? connection.row(ArchiveRow.ofEntry, at) { ArchiveRow($0) } ?? ArchiveRow()
+                return try opened(stored, at: LogAddress(packed: at), confirmed: confirmed, memory)
+            }
             let cards = OpenedCards.current
             guard let archived = try cards == nil ? open() : cards?.document(at: at, in: store, open: open) else {
                 return nil
@@ -111,18 +150,11 @@ struct CentreReading {
         return found
     }
 
-    /// Reads a document and opens its blocks. Rules read many earlier cards, so one statement gets all that this needs.
-    private func archived(_ at: LogAddress, confirmed: Serial, _ memory: RecordMemory?) throws -> CentreDocument? {
-        let select = try connection.statement(
-            """
-            SELECT bytes, EXISTS(SELECT 1 FROM suspect WHERE suspect.at = ?1),
-                (SELECT salt.salt FROM salt WHERE salt.at BETWEEN ?2 AND ?1 ORDER BY salt.at DESC LIMIT 1)
-            FROM archive WHERE archive.at = ?1
-            """)
-        select.bind(at.packed, LogAddress(author: at.author, index: 0).packed)
-        defer { select.reset() }
-        let bytes = try select.next() ? select.bytes(0) : nil
-        let salt = bytes == nil ? 0 : UInt64(bitPattern: select.integer(2))
+    /// Decodes a document and opens its blocks.
+    private func opened(_ row: ArchiveRow, at: LogAddress, confirmed: Serial, _ memory: RecordMemory?) throws
+        -> CentreDocument?
+    {
+        let (bytes, salt) = (row.bytes, row.salt)
         func open() throws -> RecordMemory.Opened? {
             let entry = try decode(bytes, at)
             guard case .document(let document) = entry.body else { return nil }
@@ -134,7 +166,7 @@ struct CentreReading {
             }
         return read.map {
             CentreDocument(
-                at: at, stamp: $0.stamp, isSuspect: select.integer(1) != 0, entry: $0.entry, opened: $0.blocks,
+                at: at, stamp: $0.stamp, isSuspect: row.isSuspect, entry: $0.entry, opened: $0.blocks,
                 confirmed: confirmed)
         }
     }

@@ -11,14 +11,15 @@ struct SameObject<Object: AnyObject & Sendable>: Equatable, Sendable {
 
 /// All that `AccountRules.openingClaims` reads besides the values of a version. It is the key of the cached results.
 struct OpeningInputs: Equatable, Sendable {
-    private let edition: SameObject<Edition>
+    /// The record's edition, then all editions. A dry run or an older reader can have another catalogue.
+    private let editions: [SameObject<Edition>]
     private let kind: String
     private let reference: String
     private let accounted: Day
     private let legacyDay: Day?
 
-    init(_ record: AccountRecord, _ edition: Edition) {
-        self.edition = SameObject(object: edition)
+    init(_ record: AccountRecord, _ edition: Edition, of catalogue: Catalogue) {
+        editions = ([edition] + catalogue.editions).map { SameObject(object: $0) }
         (kind, reference, accounted, legacyDay) = (record.kind, record.reference, record.accounted, record.legacyDay)
     }
 }

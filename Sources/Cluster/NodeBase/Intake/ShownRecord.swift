@@ -76,19 +76,29 @@ extension ShownRecord {
     /// Returns the writes with two more: the entries that the author saw (`seenEntries`), and the marks. The openings
     /// select one of several records with the same id. The corrections reveal a concurrent one.
     func listingSeen(after writes: [Write], of act: DocumentAct, _ marks: AmendmentMarks) -> [Write] {
-        var corrections = documents.filter { $0.entry.act == .correct }
-        if act == .correct {
-            let listed = Set(corrections.flatMap(\.entry.writes.seenEntries))
-            let older = corrections.dropLast(Self.listedCorrections)
-            corrections = older.filter { !listed.contains($0.at) } + corrections[older.count...]
-        }
-        let seen = documents.filter(\.entry.act.opens) + corrections
-        let dots = seen.map { Dot(at: $0.at, place: Dot.placeOfSeen) }.sorted()
+        var corrections = documents.indices.filter { documents[$0].entry.act == .correct }
+        if act == .correct { corrections = unlisted(among: corrections) + corrections.suffix(Self.listedCorrections) }
+        let seen = documents.indices.filter { documents[$0].entry.act.opens } + corrections
+        let dots = seen.map { Dot(at: documents[$0].at, place: Dot.placeOfSeen) }.sorted()
         // The lasting names double the list.
         guard (1...Limits.replacedDots / 2).contains(dots.count) else { return writes }
         let place = UInt16(writes.count)
         let list = Write(field: RecordField.cancelled, place: place, value: nil, replaces: dots)
         return writes + [list, marks.write(at: place + 1)]
+    }
+
+    /// Returns the positions of the older corrections that no correction lists.
+    private func unlisted(among corrections: [Int]) -> [Int] {
+        // Nearly each is listed by the next one, so the lists of all others are seldom read.
+        let doubted = zip(corrections.dropLast(Self.listedCorrections), corrections.dropFirst()).filter { one, next in
+            let dot = Dot(at: documents[one].at, place: Dot.placeOfSeen)
+            return !documents[next].entry.writes.contains {
+                $0.field == RecordField.cancelled && $0.replaces.contains(dot)
+            }
+        }
+        if doubted.isEmpty { return [] }
+        let listed = Set(corrections.flatMap { documents[$0].entry.writes.seenEntries })
+        return doubted.map(\.0).filter { !listed.contains(documents[$0].at) }
     }
 
     /// Number of recent corrections that a correction lists even if it reaches them through another one. That one can
