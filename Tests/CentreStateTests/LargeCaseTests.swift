@@ -99,6 +99,49 @@ struct LargeCaseTests {
         }
     }
 
+    @Test func aFurtherNoticeDerivesNoOtherSuspect() throws {
+        let centre = try StoryCentre(.asWritten, [])
+        var medians: [Int64] = []
+        for places in [0..<70, 70..<210] {
+            for place in places { try centre.send(cards(.suspects, place)[0]) }
+            var costs: [Int64] = []
+            for place in places.suffix(5) {
+                let (before, day) = (try steps(centre), Day(year: 2025, month: 3, day: 1).adding(days: place))
+                try centre.send(.search("W\(place)", Self.person(place), from: day.text))
+                costs.append(try steps(centre) - before)
+            }
+            medians.append(costs.sorted()[2])
+        }
+        #expect(medians[1] < medians[0] * 2, "\(medians)")
+        #expect(try centre.fixture.store.check.accounts().differences == [])
+    }
+
+    @Test func rulesFindTheCardsOfALateSuspect() throws {
+        let centre = try StoryCentre(.asWritten, (0..<70).flatMap { cards(.suspects, $0) })
+        for place in [0, 69] {
+            try centre.send(.suspect("A\(place)", Self.person(place), on: "2025-03-05", ["status": "ACCU"]))
+            try centre.send(.suspect("S\(place)", Self.person(place), on: "2025-04-07"))
+        }
+        #expect(try centre.findings("V207") == ["V207 S0", "V207 S69"])
+        let person = try centre.fixture.subject(of: "P69")
+        let own = try centre.fixture.store.records.records(
+            kind: "CR-2", path: "case_no", text: WrittenNumbers.compared("75-1"), about: [person], limit: 16)
+        #expect(own.count == 3)
+    }
+
+    /// The first transfer of a case counts for a suspect with a later card in another case.
+    @Test func onlyAnEarlierTransferChangesAMovedSuspect() throws {
+        let event = ["event_date": "2025-01-10"]
+        let centre = try StoryCentre(
+            .asWritten, (0..<6).map { .suspect("P\($0)", Self.person($0), event) })
+        try centre.send(.suspect("M", Self.person(5), in: "75-2", on: "2025-05-05", event))
+        for (place, day) in ["06-02", "06-03", "06-04", "06-05", "06-06", "04-07", "04-08"].enumerated() {
+            try centre.send(.decision("T\(place)", on: "2025-" + day, "TRANS"))
+            #expect(try centre.fixture.store.check.accounts().differences == [], "transfer \(place)")
+        }
+        #expect(try centre.says("1", of: "P5").hasPrefix("MOVED"))
+    }
+
     @Test func aCardWithoutANumberJoinsNoneOfManyNamesakes() throws {
         let unnumbered = StatedPerson("Бөкенов Досым Серікұлы", birth: "1985-07-07")
         let centre = try StoryCentre(.asWritten, (0..<30).flatMap { cards(.namesakes, $0) })

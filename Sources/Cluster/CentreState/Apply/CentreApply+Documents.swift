@@ -254,7 +254,8 @@ extension CentreApply {
         if record.isOpened { try accounts.deriveAwaiting(record, anchor: anchor) }
         try accounts.deriveCaused(
             by: record, anchor: anchor, previous: previous,
-            subjects: try withOtherCards(Set(subjects.values).union(held.values), after: last))
+            subjects: try withOtherCards(Set(subjects.values).union(held.values), after: last),
+            hasArrived: previous == nil && place == 0)
         try sharing.shareReferences(record, anchor: anchor, previous: previous)
         let findings = try judge.judge(
             record, anchor: anchor, at: at, number: number, subjects: subjects, previous: previous)

@@ -14,6 +14,8 @@ struct CentreLaw: Sendable {
     /// States in which a conviction can be in force, by account type.
     let convictedStates: [String: Set<String>]
     private(set) var rules: AccountRules
+    /// Follow-ups that come after another one in some account rule.
+    let laterFollowUps: Set<AccountRule.FollowUp>
     private(set) var tables: [String: FactTable]
     private(set) var plans: [ObjectIdentifier: KindLookup]
     /// Account types that national rules read, with the card kinds of those tests that are not in `lastingTests`.
@@ -73,6 +75,8 @@ struct CentreLaw: Sendable {
         let convictions = catalogue.allAccountTypes.filter { !$0.convicted.isEmpty }
         convictedStates = Dictionary(convictions.map { ($0.code, $0.convicted) }) { $0.union($1) }
         rules = AccountRules(catalogue: catalogue)
+        let accountRules = catalogue.editions.flatMap(\.accountTypes).flatMap(\.rules)
+        laterFollowUps = Set(accountRules.flatMap { $0.followUps.dropFirst() })
         tables = Dictionary(uniqueKeysWithValues: FactTable.all(of: catalogue).map { ($0.kind, $0) })
         plans = KindLookup.all(of: catalogue)
         askedOfOthers = catalogue.editions.reduce(into: [:]) { asked, edition in

@@ -63,7 +63,8 @@ extension NationalRuleEvaluator {
         guard record.isCounted, record.isOpened, !record.isCancelled else { return }
         let context = ConditionContext(edition: record.judgingEdition, received: today)
         // The record's own tests mostly ask for the same keys.
-        let view = NationalRecordView(apply: apply, asking: record.asking)
+        let view = NationalRecordView(
+            apply: apply, judged: NationRecord(record), subjects: new?.subjects, asking: record.asking)
         for test in record.judgingEdition.nationPlan(of: record.kind.code).presenceOfEarlier {
             guard case .found(let search) = test.probe, search.condition.holds(over: record.values, in: context),
                 let key = search.key, let text = record.values.text(key.other),

@@ -125,7 +125,7 @@ struct NationalRuleEvaluator: ApplyComponent {
     private func presence(
         of own: NationRecord, _ record: DescribedRecord, _ anchor: Int64, _ subjects: [UInt16: SubjectNumber]
     ) throws -> [Law.Finding] {
-        let view = NationalRecordView(apply: apply, subjects: subjects, asking: record.asking)
+        let view = NationalRecordView(apply: apply, judged: own, subjects: subjects, asking: record.asking)
         func findings(omittingHeld: Bool) -> [Law.Finding] {
             view.omitsHeld = omittingHeld
             return NationalRules.findings(
@@ -288,7 +288,8 @@ struct NationalRuleEvaluator: ApplyComponent {
         guard !keys.isEmpty else { return }
         let came = PendingRuleChecks.Came(
             record: NationRecord(record), edition: record.judgingEdition, at: LogAddress(packed: anchor))
-        var noted: Noted? = Noted(anchor: anchor, view: NationalRecordView(apply: apply), came: came)
+        var noted: Noted? = Noted(
+            anchor: anchor, view: NationalRecordView(apply: apply, judged: came.record), came: came)
         for key in Set(keys).sorted() { try judge(key, cause: .due, &noted) }
     }
 
@@ -307,6 +308,7 @@ struct NationalRuleEvaluator: ApplyComponent {
         else { return noted }
         noted.came = PendingRuleChecks.Came(
             record: NationRecord(record), edition: record.judgingEdition, at: LogAddress(packed: anchor))
+        noted.view.judged = noted.came?.record
         return noted
     }
 
@@ -416,7 +418,7 @@ struct NationalRuleEvaluator: ApplyComponent {
     }
 
     private func finding(of test: NationalTest, about came: PendingRuleChecks.Came) throws -> Law.Finding? {
-        let view = NationalRecordView(apply: apply, asking: came.asking)
+        let view = NationalRecordView(apply: apply, judged: came.record, asking: came.asking)
         let found = NationalRules.finding(
             of: test, about: came.record, in: view, edition: came.edition, today: today)
         if let failure = view.failure { throw failure }

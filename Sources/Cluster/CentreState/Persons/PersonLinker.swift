@@ -81,9 +81,7 @@ struct PersonLinker: ApplyComponent {
             try standings[subject] ?? (subject > last ? new : rows.standing(of: subject) ?? new)
         }
         try store(subjects, of: record, held: held, by: cause)
-        apply.watchChanges.note(subjects: all)
-        apply.watchChanges.note(record, anchor: cause.anchor)
-        if let previous { apply.watchChanges.note(previous, anchor: cause.anchor) }
+        apply.watchChanges.note(record, previous: previous, anchor: cause.anchor, subjects: all)
         try noteDocumentNames(of: record, anchor: cause.anchor, isFirst: isFirst)
         var changed = try previous.map { try keepAnswers(of: $0, held, in: record, subjects, by: cause) } ?? []
         for (subject, standing) in zip(all, before) where !changed.contains(subject) {

@@ -103,6 +103,25 @@ package struct CentreRecords {
         }
     }
 
+    /// Returns the last of these records that are about some subjects, however many others have the key.
+    package func records(
+        kind: String, path: String, text: String, about subjects: Set<SubjectNumber>, limit: Int
+    ) throws(StorageError) -> [StoredRecord] {
+        let keyed = try store.index.values(of: [store.blind.token(kind + "." + path, text)]).first ?? []
+        if keyed.isEmpty { return [] }
+        return try store.file.read { connection in
+            var own: Set<UInt64> = []
+            for subject in subjects {
+                let linked = try connection.rows("SELECT record FROM link WHERE subject = ?", Int64(subject.number)) {
+                    UInt64($0.integer(0))
+                }
+                own.formUnion(linked)
+            }
+            let anchors = keyed.filter(own.contains).suffix(limit)
+            return try anchors.compactMap { try stored(Int64($0), connection) }.filter { $0.kind == kind }
+        }
+    }
+
     /// Returns the address of the document with this confirmed or provisional number.
     package func address(of text: String) throws(StorageError) -> LogAddress? {
         try store.file.read { connection in

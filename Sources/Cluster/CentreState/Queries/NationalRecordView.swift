@@ -23,7 +23,9 @@ extension NationRecord {
 final class NationalRecordView: NationView {
     let apply: CentreApply
     /// Subjects of the judged record, by slot. Nil if nobody has looked them up.
-    private var subjects: [UInt16: SubjectNumber]?
+    private var judgedSubjects: [UInt16: SubjectNumber]?
+    /// The record that the rules judge. A lookup by key finds the cards of its persons, however many others there are.
+    var judged: NationRecord?
     var memory = Memory()
     /// Cards of persons that tests have asked for, by subject and kind.
     private var heldCards: [SubjectNumber: [String: [Int64]]] = [:]
@@ -47,17 +49,34 @@ final class NationalRecordView: NationView {
         var isFull: Bool { accounts.count + records.count + selected.count > CentreLimits.nationRecords }
     }
 
-    init(apply: CentreApply, subjects: [UInt16: SubjectNumber]? = nil, asking: PreparedLookups = PreparedLookups()) {
+    init(
+        apply: CentreApply, judged: NationRecord? = nil, subjects: [UInt16: SubjectNumber]? = nil,
+        asking: PreparedLookups = PreparedLookups()
+    ) {
         self.apply = apply
-        self.subjects = subjects
+        self.judged = judged
+        judgedSubjects = subjects
         self.asking = asking
     }
 
     func records(kind: String, keyPath: String, text: String) -> [NationRecord] {
         guarded([]) {
             let anchors = try apply.values(of: token(kind + "." + keyPath, text)).map { Int64($0) }
-            return try nation(anchors, kind: kind, having: (keyPath, text))
+            let first = try valid(anchors, kind: kind)
+            let found = try opened(first, having: (keyPath, text))
+            guard first.count == CentreLimits.nationRecords else { return found }
+            let own = try cardsOfJudgedPersons(kind: kind).subtracting(first.map(\.anchor)).sorted()
+            return try found + opened(valid(own, kind: kind)).filter { has($0, keyPath, text) }
         }
+    }
+
+    private func cardsOfJudgedPersons(kind: String) throws -> Set<Int64> {
+        guard let judged else { return [] }
+        var anchors: Set<Int64> = []
+        for subject in try apply.compared(Set(subjects(of: judged).values)) {
+            for card in try apply.kindsOfRecords(of: subject) where card.kind == kind { anchors.insert(card.anchor) }
+        }
+        return anchors
     }
 
     func count(kind: String, keyPath: String, text: String) -> Int {
@@ -94,7 +113,7 @@ final class NationalRecordView: NationView {
             let isSearch = apply.law.searchKinds.contains(record.kind)
             let cards = try cards(about: subject, isSought: isSearch)[kind] ?? []
             let before = heldRecords
-            let found = cards.isEmpty ? [] : try nation(cards, kind: kind, newest: isSearch)
+            let found = cards.isEmpty ? [] : try opened(valid(cards, kind: kind, newest: isSearch))
             if isSearch, heldRecords == before { memory.records[subject, default: [:]][kind] = found }
             return found
         }
@@ -196,25 +215,25 @@ final class NationalRecordView: NationView {
             ?? apply.store.blind.token(domain, text)
     }
 
-    /// Returns a subject of the judged record, usually from `subjects`. Rules never ask for subjects of another record.
+    /// Returns a subject of the judged record. Rules never ask for subjects of another record.
     private func subject(of record: NationRecord, slot: UInt16) throws -> SubjectNumber? {
-        if let subjects { return subjects[slot] }
+        try subjects(of: record)[slot]
+    }
+
+    private func subjects(of record: NationRecord) throws -> [UInt16: SubjectNumber] {
+        if let known = judgedSubjects { return known }
         let known = try apply.known(RecordID(sender: record.sender, document: record.document))
         let found = try known.map { try apply.slots(of: $0.opening.packed) } ?? [:]
-        subjects = found
-        return found[slot]
+        judgedSubjects = found
+        return found
     }
 
     /// Returns the records that count, by ascending confirmed number, so that every voter finds the same ones.
     ///
     /// - Parameters:
     ///   - anchors: ascending.
-    ///   - key: field and text by which the index found the records. The index also keeps former values, so an amended
-    ///     record is compared again.
     ///   - newest: true to keep the newest records if there are too many, false to keep the first.
-    private func nation(
-        _ anchors: [Int64], kind: String, having key: (path: String, text: String)? = nil, newest: Bool = false
-    ) throws -> [NationRecord] {
+    private func valid(_ anchors: [Int64], kind: String, newest: Bool = false) throws -> [ValidRecord] {
         let limit = CentreLimits.nationRecords
         var wanted: [ValidRecord] = []
         var (author, taken): (AuthorNumber?, Int) = (nil, 0)
@@ -227,7 +246,15 @@ final class NationalRecordView: NationView {
             taken += 1
         }
         if wanted.count > 1 { wanted.sort { $0.number.packed < $1.number.packed } }
-        return try (newest ? wanted.suffix(limit) : wanted.prefix(limit)).compactMap { held in
+        return Array(newest ? wanted.suffix(limit) : wanted.prefix(limit))
+    }
+
+    /// - Parameter key: field and text by which the index found the records. The index also keeps former values, so an
+    ///   amended record is compared again.
+    private func opened(
+        _ records: [ValidRecord], having key: (path: String, text: String)? = nil
+    ) throws -> [NationRecord] {
+        try records.compactMap { held in
             guard let record = try (held.recent ?? seen(held.anchor)).flatMap(shown) else { return nil }
             if let key, held.isAmended, !has(record, key.path, key.text) { return nil }
             return record

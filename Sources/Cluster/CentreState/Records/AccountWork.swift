@@ -170,30 +170,44 @@ struct AccountWork: ApplyComponent {
         let rows = AccountRows(connection)
         let slots = try rows.slots(of: anchor, subjects, persons, isNew: isNew)
         // Many claims of one card ask for the same other cards.
-        let opened = opened ?? OpenedFollowUps()
-        return try accountEvents(
-            of: record.claims, basis: number, stamp: record.latest,
-            isCancelled: record.isCancelled,
-            slot: { slots[$0] },
-            partiesOf: { name in
-                guard let (other, subjects) = try self.record(named: name), try !apply.reading.isHeld(other, law) else {
-                    return []
-                }
-                return try rows.slots(of: other, subjects, persons, since: number)
-                    .sorted { $0.key < $1.key }.map(\.value)
-            },
-            standing: { named in
-                guard let known = try apply.known(RecordID(name: named.name)) else {
-                    return named.isOptional ? .holds : .fails
-                }
-                return apply.preparer.standing(of: named, in: try apply.reading.record(known.opening.packed))
-            },
-            followUps: { followUp in
-                try FollowUpReading(
-                    reading: apply.reading, preparer: apply.preparer, persons: persons, values: apply.values,
-                    opened: opened
-                ).cards(for: followUp) { subjects[$0] }
-            })
+        let later = followUpReading(persons)
+        func resolve(
+            _ claims: [AccountClaim], _ followUps: (AccountClaim.FollowUp) throws -> [FollowUpCard]
+        ) throws -> [AccountEvent] {
+            try accountEvents(
+                of: claims, basis: number, stamp: record.latest,
+                isCancelled: record.isCancelled,
+                slot: { slots[$0] },
+                partiesOf: { name in
+                    guard let (other, subjects) = try self.record(named: name), try !apply.reading.isHeld(other, law)
+                    else { return [] }
+                    return try rows.slots(of: other, subjects, persons, since: number)
+                        .sorted { $0.key < $1.key }.map(\.value)
+                },
+                standing: { named in
+                    guard let known = try apply.known(RecordID(name: named.name)) else {
+                        return named.isOptional ? .holds : .fails
+                    }
+                    return apply.preparer.standing(of: named, in: try apply.reading.record(known.opening.packed))
+                },
+                followUps: followUps)
+        }
+        func subject(_ slot: UInt16) -> SubjectNumber? { subjects[slot] }
+        // Most suspects have no card in another case, so the decisions and notices of their own case cause nothing.
+        func canCount(_ followUp: AccountClaim.FollowUp) throws -> Bool {
+            guard let rest = record.claims.remainders(after: followUp) else { return true }
+            let found = try resolve(rest) { try later.cards(for: $0, subject: subject) }
+            return !found.isEmpty
+        }
+        return try resolve(record.claims) { followUp in
+            try later.cards(for: followUp, canCount: { try canCount(followUp) }, subject: subject)
+        }
+    }
+
+    private func followUpReading(_ persons: PersonNumbers) -> FollowUpReading {
+        FollowUpReading(
+            reading: apply.reading, preparer: apply.preparer, persons: persons, values: apply.values,
+            opened: opened ?? OpenedFollowUps())
     }
 
     /// Derives the accounts of cards that name persons of this record and arrived before it. If there are many cards,
@@ -213,12 +227,14 @@ struct AccountWork: ApplyComponent {
     /// - Parameters:
     ///   - subjects: persons of the card, now and before it changed.
     ///   - areKeysNew: true for only those records that find the card by a common number.
+    ///   - hasArrived: true for a card that has just arrived.
     func deriveCaused(
         by record: DescribedRecord, anchor: Int64, previous: DescribedRecord?, subjects: Set<SubjectNumber>,
-        areKeysNew: Bool = false
+        areKeysNew: Bool = false, hasArrived: Bool = false
     ) throws {
         let earlier = try records(
-            causedBy: record, anchor: anchor, previous: previous, subjects: subjects, areKeysNew: areKeysNew)
+            causedBy: record, anchor: anchor, previous: previous, subjects: subjects, areKeysNew: areKeysNew,
+            hasArrived: hasArrived)
         if earlier.isEmpty { return }
         let work = AccountWork(apply: apply, opened: OpenedFollowUps())
         for other in earlier.sorted() where other != anchor { try work.deriveAgain(other) }
@@ -227,7 +243,7 @@ struct AccountWork: ApplyComponent {
     /// Returns the records that `deriveCaused` derives.
     func records(
         causedBy record: DescribedRecord, anchor: Int64, previous: DescribedRecord?, subjects: Set<SubjectNumber>,
-        areKeysNew: Bool = false
+        areKeysNew: Bool = false, hasArrived: Bool = false
     ) throws -> Set<Int64> {
         var earlier = try earlierRecords(about: subjects, than: record, anchor: anchor, isNew: previous == nil)
         for rule in law.rules.followUpsByName[record.kind.code] ?? [] {
@@ -248,7 +264,13 @@ struct AccountWork: ApplyComponent {
                 }
             case .common(let link):
                 for name in named(link.field) {
-                    earlier.formUnion(try apply.values(of: store.blind.token(link.domain, name)).map { Int64($0) })
+                    let holders = try apply.values(of: store.blind.token(link.domain, name))
+                    if hasArrived, holders.count >= FollowUpReading.manyCards,
+                        try isPreceded(anchor, under: rule, naming: name)
+                    {
+                        continue
+                    }
+                    earlier.formUnion(holders.map { Int64($0) })
                 }
             case .alike(let alike):
                 var subjects = subjects
@@ -262,6 +284,14 @@ struct AccountWork: ApplyComponent {
             }
         }
         return earlier
+    }
+
+    /// Returns true if a new card changes no claim under this rule, such as the second wanted notice of a case.
+    private func isPreceded(_ anchor: Int64, under rule: AccountRule.FollowUp, naming name: String) throws -> Bool {
+        guard statements.sets == [.present], !law.laterFollowUps.contains(rule),
+            try !apply.inPlaceDerivation.isRunning()
+        else { return false }
+        return try followUpReading(apply.persons()).isPreceded(anchor, under: rule, naming: name)
     }
 
     /// Returns the earlier records about these persons whose claims the card can cause.
@@ -324,5 +354,20 @@ struct AccountWork: ApplyComponent {
         if statements.sets.contains(.present), law.edition(decidingOn: today).likeness.accounts.contains(scope.type) {
             apply.likeness.touched.insert(scope)
         }
+    }
+}
+
+extension [AccountClaim] {
+    /// Returns the claims that begin with a follow-up, without it. If these give no event, the whole claims give none.
+    /// Nil if a claim depends on the follow-up in another way.
+    fileprivate func remainders(after followUp: AccountClaim.FollowUp) -> [AccountClaim]? {
+        var rest: [AccountClaim] = []
+        for var claim in self where claim.followUps.contains(followUp) {
+            // An opening can outlast its cause.
+            guard claim.effect != .open, claim.followUps.first == followUp else { return nil }
+            claim.followUps.removeFirst()
+            rest.append(claim)
+        }
+        return rest
     }
 }

@@ -13,17 +13,27 @@ struct FollowUpReading {
     let values: (Token) throws -> [UInt64]
     var opened: OpenedFollowUps?
 
+    /// Number of cards with a common number from which it pays to prove that they need not be opened.
+    static let manyCards = 4
+
     /// Returns the accounted cards that may cause the claim. Some no longer name its record, because the index keeps
     /// former values.
     ///
-    /// - Parameter subject: returns the person in a slot of the record that makes the claim.
+    /// - Parameters:
+    ///   - canCount: is asked before many cards with a common number are opened. False if none can give an event.
+    ///   - subject: returns the person in a slot of the record that makes the claim.
     func cards(
-        for followUp: AccountClaim.FollowUp, subject: (UInt16) -> SubjectNumber?
+        for followUp: AccountClaim.FollowUp, canCount: () throws -> Bool = { true },
+        subject: (UInt16) -> SubjectNumber?
     ) throws -> [FollowUpCard] {
         let kind = followUp.rule.kind
         switch followUp.rule.link {
         case .reference(_, let path): return try cards(of: kind, path, followUp.common)
-        case .common(let link): return try cards(of: kind, link.path, followUp.common)
+        case .common(let link):
+            guard let name = followUp.common else { return [] }
+            let all = try anchors(of: kind, link.path, name)
+            guard try all.count < Self.manyCards || canCount() else { return [] }
+            return try cards(at: all, naming: name)
         case .person(let slot, _):
             guard let person = subject(slot) else { return [] }
             return try reading.records(of: kind, about: persons.members(of: person), in: slot, persons.set)
@@ -56,9 +66,36 @@ struct FollowUpReading {
     /// Returns the cards of a kind that name a record in the field with this path.
     private func cards(of kind: String, _ path: String, _ name: String?) throws -> [FollowUpCard] {
         guard let name else { return [] }
-        let token = preparer.blind.token(kind + "." + path, name)
-        return try values(token).prefix(CentreLimits.awaitingRecords).compactMap { value in
-            let found = try read(Int64(value))
+        return try cards(at: anchors(of: kind, path, name), naming: name)
+    }
+
+    /// Returns true if a new card cannot cause a claim, because an earlier card with the same number causes it.
+    ///
+    /// - Precondition: the rule is the first follow-up wherever it occurs, so no other card limits its day.
+    func isPreceded(_ anchor: Int64, under rule: AccountRule.FollowUp, naming name: String) throws -> Bool {
+        guard case .common(let link) = rule.link, link.order == nil, rule.cover == nil else { return false }
+        let all = try anchors(of: rule.kind, link.path, name)
+        guard all.contains(anchor) else { return all.count >= CentreLimits.awaitingRecords }
+        // The new card can have pushed the cause out of the cards that are read.
+        guard all.count < CentreLimits.awaitingRecords else { return false }
+        func time(_ anchor: Int64) throws -> (Day, Stamp)? {
+            guard let card = try cards(at: [anchor], naming: name).first, card.kind == rule.kind,
+                card.values.text(link.field) == name,
+                [rule.condition, rule.last].allSatisfy({ $0.holds(over: card.values, in: card.context) })
+            else { return nil }
+            return (card.values.day(rule.day) ?? card.context.received, card.stamp)
+        }
+        guard let own = try time(anchor) else { return false }
+        return try all.contains { other in try time(other).map { $0 < own } ?? false }
+    }
+
+    private func anchors(of kind: String, _ path: String, _ name: String) throws -> [Int64] {
+        try values(preparer.blind.token(kind + "." + path, name)).prefix(CentreLimits.awaitingRecords).map { Int64($0) }
+    }
+
+    private func cards(at anchors: [Int64], naming name: String) throws -> [FollowUpCard] {
+        try anchors.compactMap { anchor in
+            let found = try read(anchor)
             return found.heldTargets.contains(name) ? nil : found.present
         }
     }

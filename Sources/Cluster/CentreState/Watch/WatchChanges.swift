@@ -43,6 +43,16 @@ struct WatchChanges {
         if let number = record.caseNumber { note(.caseNumber(number)) }
     }
 
+    /// Notes a record with its present and former subjects. A card about one person does not tell the offence of
+    /// another, so the other wanted persons of its case are not reread.
+    mutating func note(_ record: DescribedRecord, previous: DescribedRecord?, anchor: Int64, subjects: [SubjectNumber])
+    {
+        note(subjects: subjects)
+        guard record.kind.field(path: "person.surname") == nil else { return note(.record(anchor)) }
+        note(record, anchor: anchor)
+        if let previous { note(previous, anchor: anchor) }
+    }
+
     /// Notes a sealed scope whose entries were derived from these events.
     mutating func note(_ scope: AccountScope, events: [AccountEvent], entries: [AccountEntry]) {
         let isSearch = events.contains { $0.state == StoredAccount.wanted }

@@ -12,7 +12,7 @@ import TerritoryShard
 struct SearchCards {
     let queries: RecordQueries
 
-    /// Cards of one kind and one case that are opened to find the offence.
+    /// Cards of one kind, case and person that are opened to find the offence.
     private static let openedCards = 16
 
     /// Returns nil if the entry is no search.
@@ -103,7 +103,10 @@ struct SearchCards {
         for (_, kind) in ranked.sorted(by: { $0.order < $1.order }) {
             let isAboutPerson = has("person.surname", kind)
             let cards = try NodeError.translated(
-                store.records.records(kind: kind.code, path: "case_no", text: number, limit: Self.openedCards))
+                isAboutPerson
+                    ? store.records.records(
+                        kind: kind.code, path: "case_no", text: number, about: members, limit: Self.openedCards)
+                    : store.records.records(kind: kind.code, path: "case_no", text: number, limit: Self.openedCards))
             for stored in cards.sorted(by: { $0.confirmed.packed > $1.confirmed.packed }) {
                 if isAboutPerson,
                     members.isDisjoint(with: try NodeError.translated(store.records.subjects(of: stored.anchor)))
