@@ -45,9 +45,10 @@ extension TerritoryService {
         return findings
     }
 
-    /// Returns the first cards with a card's key, as many as the centre compares. Nil if there are no more than that.
+    /// Returns the first cards with a card's key, as many as the centre compares. Nil if there are no more than that,
+    /// or if the test also compares values: any card can then be the only equal one.
     private func firstOfMany(_ search: NationalTest.Search, like own: NationRecord) throws(NodeError) -> [ReadRecord]? {
-        guard let key = search.key, let text = own.values.text(key.own) else { return nil }
+        guard search.equal.isEmpty, let key = search.key, let text = own.values.text(key.own) else { return nil }
         let found = try openings(kind: own.kind, path: key.otherPath, text: text)
         guard found.count > Self.firstCards else { return nil }
         var first: [ReadRecord] = []
