@@ -237,6 +237,7 @@ extension ProcessTests {
             let heir = try house.joins("kz-75-9", at: restored, ["--rebuild"])
             _ = try heir.done(["node", "adopt", lost.directory])
             try heir.start()
+            try restored.waitForLostDecisions()
             for node in [heir, restored] {
                 try untilTrue("\(node.name) has both corrections: \(heir.log.suffix(2_000))", tries: 600) {
                     let cards = try node.records().compactMap { $0["provisional"].text }.map {

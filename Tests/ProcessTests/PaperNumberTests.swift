@@ -23,6 +23,7 @@ extension ProcessTests.Backups {
         let heir = try house.joins("kz-75-2", at: restored, ["--rebuild"])
         _ = try heir.done(["node", "adopt", seat.directory])
         try heir.start()
+        try restored.waitForLostDecisions()
         try untilTrue("all cards are back: \(heir.log.suffix(2_000))", tries: 600) {
             try heir.confirmed().count == 50
         }

@@ -20,6 +20,7 @@ extension ProcessTests.Backups {
             let heir = try house.joins("kz-75-\(round + 1)", at: restored, ["--rebuild"])
             _ = try heir.done(["node", "adopt", old.directory])
             try heir.start()
+            try restored.waitForLostDecisions()
             try house.registers(5, seed: 31 + round, at: heir)
             try untilTrue("all cards are at the centre: \(heir.log.suffix(2_000))", tries: 600) {
                 try restored.confirmed().count == 5 + 5 * round

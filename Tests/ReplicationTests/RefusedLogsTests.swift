@@ -27,6 +27,28 @@ struct RefusedLogsTests {
         #expect(open("follower").reason(for: seat, nil) == "bad entry")
     }
 
+    @Test func theGapOfAReplacedNodeLastsUntilItsEntriesArrive() {
+        var closed = seat
+        closed.closed = "closed"
+        open("leader").noteUndelivered(seat.author, first: 3)
+        let logs = open("follower")
+        logs.replace(with: open("leader").bytes)
+        logs.prune([closed], [:])
+        logs.endUndelivered(seat.author, delivered: 2)
+        #expect(open("follower").hasUndeliveredEntries(closed))
+        logs.endUndelivered(seat.author, delivered: 3)
+        #expect(open("follower").isEmpty)
+    }
+
+    @Test func entriesThatWereGivenUpOpenNoGapAgain() {
+        open("leader").giveUp(seat.author)
+        let logs = open("leader")
+        logs.endUndelivered(seat.author, delivered: 2)
+        logs.note(seat.author, first: 3, reason: "closed", at: 200)
+        logs.noteUndelivered(seat.author, first: 3)
+        #expect(!logs.hasUndeliveredEntries(seat) && logs.isEmpty)
+    }
+
     @Test func aRefusalEndsWhenItsEntryArrivesItsSeatClosesOrNothingIsLeftToSend() {
         func complete(at time: UInt64) -> CentreContact {
             CentreContact(isConnected: true, last: 2, completeMilliseconds: time, isRestoring: false)

@@ -121,6 +121,9 @@ struct NumberLedger: ApplyComponent {
             default: continue
             }
         }
+        if loss == nil, told.isLast, try !CentreStore.replacedSeatsWithLostDecisions(connection).isEmpty {
+            apply.counters.set(CentreCounters.adoptedReportGeneration, Int64(try CentreStore.generation(connection)))
+        }
         guard loss != nil else { return }
         apply.changed(number)
         apply.hasReservedNumbers = nil

@@ -77,6 +77,12 @@ package struct BundleImports {
 
     func take(_ bytes: [UInt8], isCheck: Bool, caller: Caller) async throws(NodeError) -> BundleImportAnswer {
         let frame = try BundleSealing.frame(bytes)
+        // A seat that can resume needs no gap, because this import accepts its entries.
+        if !isCheck, frame.what != .messages, !frame.isOfCentre, let seat = try? seated(frame.author), !seat.isInUse,
+            !seat.isResumable, (try? signer(of: frame, seat)) != nil
+        {
+            try NodeError.translated(node.noteShown(frame.last, by: seat))
+        }
         do throws(NodeError) {
             return try await take(frame, bytes, isCheck: isCheck, caller)
         } catch {

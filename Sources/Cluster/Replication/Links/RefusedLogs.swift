@@ -7,7 +7,8 @@ package import Roles
 import Storage
 import Synchronization
 
-/// Logs of territories that the centre refuses, by link or by bundle. National results name them as gaps.
+/// Logs of territories that the centre refuses, by link or by bundle. National results name them as gaps. The list
+/// includes replaced and closed nodes that are known to have undelivered entries.
 ///
 /// Refused entries never reach the Raft log, so this is no replicated state. Each member keeps the list in a file, and
 /// followers copy the leader's. A refusal therefore outlasts a restart or failover while its territory is offline.
@@ -19,10 +20,14 @@ package final class RefusedLogs: Sendable {
         var reason: String
         /// Time of the last refusal in Unix milliseconds.
         var at: UInt64
+        /// True if the row is about the undelivered entries of a replaced or closed node.
+        @OptionalMember var isReplaced: Bool = false
+        /// True if an operator has given up these entries. Such a row stays, so that no later call opens a gap.
+        @OptionalMember var isGivenUp: Bool = false
 
         /// A refusal ends when its entry arrives, its seat closes, or its node reports an empty backlog.
         func applies(to seat: CentreSeat, _ contact: CentreContact?) -> Bool {
-            author == seat.author.number && seat.isInUse && seat.frontier < first
+            author == seat.author.number && !isReplaced && seat.isInUse && seat.frontier < first
                 && contact?.completeMilliseconds ?? 0 <= at
         }
     }
@@ -50,7 +55,7 @@ package final class RefusedLogs: Sendable {
         saved = Mutex(stored)
     }
 
-    package var isEmpty: Bool { rows.withLock { $0.isEmpty } }
+    package var isEmpty: Bool { rows.withLock { $0.allSatisfy(\.isGivenUp) } }
 
     package var bytes: [UInt8] { JSONValue.values(rows.withLock { $0 }).bytes() }
 
@@ -63,10 +68,44 @@ package final class RefusedLogs: Sendable {
         let reason = String(String.UnicodeScalarView(reason.unicodeScalars.prefix(Self.reasonScalars)))
         let row = Row(author: UInt64(author.number), first: first, reason: reason, at: now)
         let isNew = rows.withLock { rows in
+            guard !rows.contains(where: { $0.author == row.author && $0.isReplaced }) else { return false }
             defer { rows = rows.filter { $0.author != row.author } + [row] }
             return !rows.contains { $0.author == row.author && $0.first == first }
         }
         if isNew { save() }
+    }
+
+    /// Returns true if a replaced or closed node has entries that the centre lacks and no operator has given up.
+    package func hasUndeliveredEntries(_ seat: CentreSeat) -> Bool {
+        rows.withLock { $0.contains { $0.author == seat.author.number && $0.isReplaced && !$0.isGivenUp } }
+    }
+
+    package func noteUndelivered(_ author: AuthorNumber, first: EntryIndex) {
+        put(Row(author: UInt64(author.number), first: first, reason: "", at: 0, isReplaced: true))
+    }
+
+    package func giveUp(_ author: AuthorNumber) {
+        put(Row(author: UInt64(author.number), first: 0, reason: "", at: 0, isReplaced: true, isGivenUp: true))
+    }
+
+    /// Ends the gap of a replaced node once its first missing entry or a later one has arrived.
+    ///
+    /// - Parameter delivered: result of `CentreStore.lastDelivered`.
+    package func endUndelivered(_ author: AuthorNumber, delivered: EntryIndex?) {
+        rows.withLock { rows in
+            rows.removeAll { row in
+                row.author == author.number && row.isReplaced && !row.isGivenUp && row.first <= (delivered ?? .max)
+            }
+        }
+        save()
+    }
+
+    private func put(_ row: Row) {
+        rows.withLock { rows in
+            guard !rows.contains(where: { $0 == row || $0.author == row.author && $0.isGivenUp }) else { return }
+            rows = rows.filter { $0.author != row.author } + [row]
+        }
+        save()
     }
 
     /// Adopts the leader's list. A response that is no list changes nothing.
@@ -79,7 +118,8 @@ package final class RefusedLogs: Sendable {
     package func prune(_ seats: [CentreSeat], _ contacts: [AuthorNumber: CentreContact]) {
         rows.withLock { rows in
             rows.removeAll { row in
-                seats.contains { row.author == $0.author.number && !row.applies(to: $0, contacts[$0.author]) }
+                !row.isReplaced
+                    && seats.contains { row.author == $0.author.number && !row.applies(to: $0, contacts[$0.author]) }
             }
         }
         save()
@@ -107,7 +147,10 @@ extension CentreActs {
         guard !node.refusedLogs.isEmpty else { return [] }
         let contacts = node.published.contacts
         let seats = try NodeError.translated(node.store.seats())
-        return Set(seats.filter { node.refusedLogs.reason(for: $0, contacts[$0.author]) != nil }.map(\.territory))
-            .sorted()
+        let logs = node.refusedLogs
+        let lacking = seats.filter {
+            logs.reason(for: $0, contacts[$0.author]) != nil || logs.hasUndeliveredEntries($0)
+        }
+        return Set(lacking.map(\.territory)).sorted()
     }
 }

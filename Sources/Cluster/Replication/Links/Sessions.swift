@@ -152,6 +152,7 @@ package struct Sessions {
                     connection.close(refusal.reason)
                     break
                 }
+                if case .hello(let hello) = uplink { noteUndelivered(hello, of: peer) }
                 var digests: ChainDigests?
                 if case .batch(let batch) = uplink {
                     digests = end.map { ChainDigests(before: $0, batch.entries) }
@@ -165,6 +166,14 @@ package struct Sessions {
         }
         node.lines.remove(session)
         node.give(.linkDown(session))
+    }
+
+    private func noteUndelivered(_ hello: Hello, of peer: CentrePeer) {
+        do throws(StorageError) {
+            try node.note(hello, of: peer)
+        } catch {
+            logger.error("the hello of \(peer.name) was not checked for undelivered entries: \(error)")
+        }
     }
 
     /// Reports a refused log. If it is the node's own, tells the node why and closes the connection.

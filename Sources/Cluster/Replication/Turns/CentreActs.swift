@@ -212,7 +212,7 @@ package struct CentreActs: Sendable {
         guard node.knownLostActs.withLock({ $0 }) != false else { return }
         let examined = node.published.openTerm == nil ? Int.max : node.examinedLostActs.withLock { $0 }
         let isAwaiting = try NodeError.translating { () throws(StorageError) in
-            if try store.seats().awaitsFirstReport { return true }
+            if try store.awaitsLostDecisions() { return true }
             return try store.returnedActCount() > examined
         }
         guard isAwaiting else { return }
@@ -277,7 +277,8 @@ extension CentreNode {
     /// entry. Call this only after the node has confirmed a position to read from.
     nonisolated func awaitsLostActs() throws(StorageError) -> Bool {
         if let known = knownLostActs.withLock({ $0 }) { return known }
-        let isAwaiting = try store.seats().contains(where: \.isAwaited)
+        let lacksDecisions = try store.awaitsLostDecisions()
+        let isAwaiting = try store.seats().contains(where: \.isAwaited) || lacksDecisions
         return knownLostActs.withLock { known in
             known = known ?? isAwaiting
             return known ?? isAwaiting

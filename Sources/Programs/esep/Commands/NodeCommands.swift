@@ -180,8 +180,7 @@ struct NodeJoin: Command {
                 Entries that a replaced node had not sent are only in its directory. If that directory still exists, \
                 deliver them before this node's first start. Stop the replaced node, and run
                   esep node adopt OLD-DIRECTORY --data \(data)
-                A restored centre no longer waits for the replaced node. Until the adopted decisions arrive, it can \
-                accept old passwords and dismissed officers.
+                If no territory has reported to a restored centre, it serves no user until the adopted decisions arrive.
                 """)
         }
         let inherited = try NodeConfiguration.load(NodeDirectory(identity.directory)).httpAuthorityNames?.first

@@ -135,7 +135,8 @@ extension MemberOperations {
 
     /// Returns the seats for which a recovered centre waits. Throws if the centre has never waited for any.
     private func awaitedSeats() throws(NodeError) -> [CentreSeat] {
-        let awaited = try overview.seats().filter(\.isAwaited)
+        let replaced = try NodeError.translated(store.replacedSeatsWithLostDecisions())
+        let awaited = try overview.seats().filter(\.isAwaited) + replaced
         guard awaited.isEmpty, try NodeError.translated(store.lastRecovery()) == nil else { return awaited }
         throw NodeError(
             .conflict,
@@ -161,6 +162,9 @@ extension MemberOperations {
             : "lost documents that \(names) send in bundles get new confirmed numbers"
         outcome.warning =
             numbers + ". Blocks and destructions of personal data that only they know are missing until they connect"
+        if awaited.contains(where: { !$0.isInUse }) {
+            outcome.warning += ". Passwords and accounts that were revoked after the backup can work again"
+        }
         guard change.force == MemberChangeRequest.sentence else {
             throw NodeError(
                 .refused, "Refused: \(outcome.warning).",

@@ -186,7 +186,7 @@ package struct MemberOperations {
         check.level = UInt64(store.groupLevel.number)
         let arrivals = Arrivals(try overview.lines(now: SystemClock.wallMilliseconds))
         check.arrivals = arrivals.heading
-        check.refusedLogs = arrivals.refusals
+        check.refusedLogs = try arrivals.refusals + overview.undeliveredLogWarnings()
         check.damagedNodes = arrivals.damage
         let own = health()
         check.outage = own.outage
@@ -197,6 +197,7 @@ package struct MemberOperations {
         check.warnings += warnings() + decisions.loads.warnings + decisions.law.renewalWarnings
         try describeSetup(in: &check)
         check.warnings += try overview.releaseWarnings() + overview.replacedNodeWarnings()
+        check.warnings += try overview.lostDecisionWarnings()
         check.warnings += try checksumWarnings(members: known.membership.members)
         check.warnings += decisions.law.current.officers.accountWarnings(
             territories: try overview.seats().filter(\.closed.isEmpty).map(\.territory), on: SystemClock.today)

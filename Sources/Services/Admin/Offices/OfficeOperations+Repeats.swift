@@ -9,6 +9,7 @@ extension OfficeOperations {
     /// Returns the answer to an act that is in effect already; nil if the act would change something.
     func repeated(_ request: BodyChangeRequest) throws(NodeError) -> BodyAnswer? {
         try ActRequest(request.act).requireJournalable()
+        guard !request.givesUpEntries else { return nil }
         let (all, bodies) = try NodeError.translated((try store.seats(), try store.bodies()))
         let change = try spelled(request, bodies)
         let seats = all.filter { $0.territory == change.territory }

@@ -58,6 +58,7 @@ package struct OfficeOperations {
 
     func changeBody(_ request: BodyChangeRequest, caller: Caller) async throws(NodeError) -> BodyAnswer {
         let words = try checked(ActRequest(request.act), caller)
+        if request.givesUpEntries { return try await giveUpEntries(request, words) }
         let (all, bodies) = try NodeError.translated((try store.seats(), try store.bodies()))
         let change = try spelled(request, bodies)
         let isClosed = bodies.contains { $0.code == change.territory && $0.closedBy != nil }
@@ -90,6 +91,8 @@ package struct OfficeOperations {
             }
         }
         outcome.isDone = true
+        // The act is committed. After a failure, `ReportCopying` repeats the update within seconds and logs the error.
+        try? overview.updateUndeliveredLogs()
         if verb == .closing {
             let awaited = try await awaitedNodes(
                 of: change.territory, waits: outcome.closes.allSatisfy { $0.backlog == 0 })

@@ -42,6 +42,8 @@ package struct ReportCopying {
             }
             do {
                 let now = SystemClock.wallMilliseconds
+                // This comes first, because `keep` forgets the reports of replaced nodes.
+                if overview.node.published.openTerm != nil { try overview.updateUndeliveredLogs() }
                 overview.reports.keep(try overview.lines(now: now), isLeader: leader == replica, now: now)
                 overview.node.refusedLogs.prune(try overview.store.seats(), overview.node.published.contacts)
                 // The last reports of a node that stops are saved, too.

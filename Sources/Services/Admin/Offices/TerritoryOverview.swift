@@ -106,7 +106,12 @@ package struct TerritoryOverview {
                 if seat.isAwaited { (line.lastContactSeconds, line.stalledSeconds) = (nil, nil) }
                 return line
             }
-            return lines.freshness
+            let lacking = Set(seats.filter(node.refusedLogs.hasUndeliveredEntries).map(\.territory))
+            return lines.freshness.map { territory in
+                var territory = territory
+                if lacking.contains(territory.territory) { (territory.refused, territory.ageSeconds) = (true, nil) }
+                return territory
+            }
         }
     }
 
@@ -121,8 +126,37 @@ package struct TerritoryOverview {
         return warnings.compactMap(\.self)
     }
 
-    /// Returns a warning for each node that has called after an operator replaced it. The centre refuses its hello, and
-    /// so does not learn its backlog.
+    /// Opens and ends the gaps of replaced and closed nodes. Only the leader calls this.
+    func updateUndeliveredLogs() throws(NodeError) {
+        try NodeError.translated(node.updateUndeliveredLogs(backlog: reports.reportedBacklog(of:)))
+    }
+
+    /// Returns a warning for each replaced or closed node that national results name as a gap.
+    func undeliveredLogWarnings() throws(NodeError) -> [String] {
+        try NodeError.translated(store.seats()).filter(node.refusedLogs.hasUndeliveredEntries).map { seat in
+            let gap: Sentence = "The centre lacks entries of the closed node \(seat.name) (\(seat.territory))."
+            let resume: Sentence = "Import its bundle, or repeat `esep territory retire` and let it connect."
+            let adopt: Sentence = "Stop it, bring its directory to the new node, and run `esep node adopt DIR` there."
+            let command =
+                "esep territory reseat \(seat.territory) --node \(seat.seat) "
+                + "--force-unsafe \"\(BodyChangeRequest.givingUpSentence)\""
+            let giveUp: Sentence = "If they are lost, run `\(command)`."
+            return [gap, seat.isResumable ? resume : adopt, giveUp].map(\.text).joined(separator: " ")
+        }
+    }
+
+    /// Returns a warning for each replaced node whose decisions the recovered centre waits for.
+    func lostDecisionWarnings() throws(NodeError) -> [String] {
+        try NodeError.translated(store.replacedSeatsWithLostDecisions()).map { seat in
+            let warning: Sentence = """
+                The recovered centre waits for the decisions of the replaced node \(seat.name). Run \
+                `esep node adopt DIR` at the new node, or `esep centre recover go-on` if the directory is lost.
+                """
+            return warning.text
+        }
+    }
+
+    /// Returns a warning for each node that has called after an operator replaced it, even without new entries.
     func replacedNodeWarnings() throws(NodeError) -> [String] {
         let (contacts, now) = (node.published.contacts, SystemClock.wallMilliseconds)
         let all = try NodeError.translated(store.seats())

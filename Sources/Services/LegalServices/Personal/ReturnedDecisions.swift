@@ -107,6 +107,6 @@ package struct ReturnedDecisions {
     /// reported, or no territory is awaited.
     private func isReported() throws(StorageError) -> Bool {
         guard node.knownLostActs.withLock({ $0 ?? true }) else { return true }
-        return try !store.seats().awaitsFirstReport
+        return try !store.awaitsLostDecisions()
     }
 }

@@ -34,7 +34,7 @@ final class StoredOutage: Sendable {
             return Outage(.rolledBack, "\(NodeError.rolledBack.sentence) \(NodeError.rolledBack.remedy)")
         }
         let seats = try store.seats()
-        if seats.awaitsFirstReport || seats.contains(where: \.holdsNumbersBack) {
+        if try store.awaitsLostDecisions() || seats.contains(where: \.holdsNumbersBack) {
             let reason: Sentence = """
                 The recovered centre is waiting for the reports of territories. `esep cluster status` names the \
                 territories. If none can come back: `esep centre recover go-on`.
