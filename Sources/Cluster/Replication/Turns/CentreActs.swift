@@ -69,8 +69,9 @@ package struct CentreActs: Sendable {
         let isConditional = !Preconditions.isEmpty && acts.allSatisfy { if case .control = $0 { true } else { false } }
         return try await node.trials.runAlone { () async throws(NodeError) -> [OwnOutcome] in
             let tried = try await node.trials.outcomes(of: acts)
-            guard isConditional else { return await node.act(acts).value() }
-            guard try await checkPreconditions() else { return acts.map { _ in .notLeading } }
+            if isConditional {
+                guard try await checkPreconditions() else { return acts.map { _ in .notLeading } }
+            }
             return await propose(acts, exceptRefusedIn: tried)
         }
     }
@@ -79,7 +80,11 @@ package struct CentreActs: Sendable {
     private func propose(_ acts: [OwnAct], exceptRefusedIn tried: [OwnOutcome]) async -> [OwnOutcome] {
         guard tried.count == acts.count else { return await node.act(acts).value() }
         let places = tried.indices.filter { if case .refused = tried[$0] { false } else { true } }
-        guard !places.isEmpty else { return tried }
+        guard !places.isEmpty else {
+            // A leader that was cut off can refuse what its successor would accept, such as a new token.
+            guard await node.readable(.cards) != nil else { return acts.map { _ in .notLeading } }
+            return tried
+        }
         let results = await node.act(places.map { acts[$0] }).value()
         // A node that stops returns no outcomes.
         guard results.count == places.count else { return [] }
