@@ -61,6 +61,27 @@ struct RepeatedRequestTests {
         try await centre.close()
     }
 
+    @Test func aRepeatedReseatSparesTheNodeThatHasJoinedSince() async throws {
+        let centre = try await BadPeerTests.Centre()
+        func join(_ name: String, _ token: String) async throws {
+            _ = try await centre.house.join(
+                JoinOptions(
+                    directory: centre.folder.path(name), token: token, name: name, listen: nil, http: nil, peer: nil,
+                    secretFile: nil))
+        }
+        try await join("kz-62-1", centre.token("territory", "KZ-62"))
+        var request = office(.reseat, "KZ-62")
+        request.force = MemberChangeRequest.sentence
+        let first = try BodyAnswer(json: try await centre.ask(.changeBody, request))
+        try await join("kz-62-2", try #require(first.token))
+        let again = try BodyAnswer(json: try await centre.ask(.changeBody, request))
+        #expect(again.isRepeat && again.closes.isEmpty && again.warning.contains("kz-62-2"))
+        request.act = ActFields(number: "2-o", date: act.date, basis: "order")
+        let next = try BodyAnswer(json: try await centre.ask(.changeBody, request))
+        #expect(!next.isRepeat && next.closes.map(\.name) == ["kz-62-2"])
+        try await centre.close()
+    }
+
     @Test func everyFilterRefusesAnUnknownTerritory() async throws {
         let centre = try await BadPeerTests.Centre()
         for operation in Contract.Operation.all where operation.row.query.contains(where: { $0.name == "territory" }) {

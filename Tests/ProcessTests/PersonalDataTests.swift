@@ -158,7 +158,10 @@ extension ProcessTests {
             let block = ["personal", "block", "--ground", "94-V/24/1/4"] + Self.act
             for person in persons { _ = try centre.done(block + ["--iin", person["iin"] ?? ""]) }
             let again = try centre.run(block + ["--iin", "900101300017"])
-            #expect(again.status == 1 && again.errors.contains("case 2 has blocked these data already"), "\(again)")
+            #expect(again.status == 0 && again.errors.contains("in effect already"), "\(again)")
+            let other = try centre.run(
+                ["personal", "block", "--ground", "94-V/25/2/8", "--iin", "900101300017"] + Self.act)
+            #expect(other.status == 1 && other.errors.contains("case 2 has blocked these data already"), "\(other)")
             let asked = try office.first.run(["personal", "destroy", "2"] + Self.act, at: centre)
             #expect(asked.status == 3, "\(asked)")
             let approved = try office.second.run(["approve", "1"], at: centre)

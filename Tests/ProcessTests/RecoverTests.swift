@@ -55,7 +55,9 @@ extension ProcessTests {
             func recover() throws {
                 let order = try left.json(["centre", "recover", "apply"])
                 let sentence = try #require(order["sentence"].text)
-                _ = try left.done(["centre", "recover", "apply", "--sentence", sentence])
+                let apply = ["centre", "recover", "apply", "--sentence", sentence]
+                _ = try left.done(apply)
+                #expect(try left.done(apply).errors.contains("complete already"))
             }
         }
 

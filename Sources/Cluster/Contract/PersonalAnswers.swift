@@ -227,7 +227,7 @@ package struct PersonalChangeRequest: PlainRequest, DescribedValue {
 }
 
 /// Block or hold of personal data, and how far each holder has carried out a block or a destruction.
-package struct PersonalMatterAnswer: PlainAnswer, DescribedValue {
+package struct PersonalMatterAnswer: PlainAnswer, DescribedValue, RepeatableAnswer {
     package static let schema = Schema("PersonalMatter", Self.self)
 
     /// Node of the centre, or territory, that held the data.
@@ -291,6 +291,7 @@ package struct PersonalMatterAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var awaitedNodes: [String] = []
     /// Nodes in use with a backup of keys from before the destruction.
     @OptionalMember package var oldKeyBackups: [KeyBackup] = []
+    @OptionalMember package var isRepeat: Bool = false
     /// Nodes of the centre, then territories. For blocked data only territories; empty in other states.
     package var holders: [Holder]
     /// True if every node of the centre has deleted the keys, and if every territory has, too.

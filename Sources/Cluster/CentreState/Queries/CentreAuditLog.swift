@@ -27,6 +27,8 @@ package struct CentreAuditLog {
         package var act: Decision.Act?
         /// Entry of the Raft log that a recovery has left out, with the reason. Nil for other entries.
         package var leftOut: String?
+        /// Entry of an administrative operation. Nil for other entries.
+        package var control: ControlEntry?
     }
 
     /// Part of the journal that a search reads.
@@ -340,6 +342,7 @@ package struct CentreAuditLog {
             access.terms = nil
             row.isUnread = !store.opening.unopened(in: access, at: at, salt: salt).isEmpty
         case .control, .document:
+            if case .control(let control) = entry.body { row.control = control }
             switch entry.body {
             case .control(.decision(let decision)): row.act = decision.act
             case .control(.territory(let act)): row.act = act.act

@@ -42,6 +42,8 @@ package struct NodeDirectory: Sendable {
     package var storeCopy: String { path("store.copy") }
     /// Order for a recovery of the centre from this node, from its preparation to its end.
     package var recoveryOrder: String { path("recovery.json") }
+    /// Last recovery that this node has completed, for a command that is repeated.
+    package var completedRecovery: String { path("recovered.json") }
     /// Mark that the centre continues without this node. The node must never start again.
     package var givenUp: String { EndMark.path(root.path) }
     /// Last proof that a territory's node has checked and countersigned (see `HeadWitness`).

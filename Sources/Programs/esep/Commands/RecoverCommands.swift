@@ -201,9 +201,17 @@ struct RecoverApply: Command {
     func execute() async throws {
         Secrecy.begin()
         guard let sentence else { return try await prepare() }
+        if let done = try Wiring.house.completedRecovery(in: absolute(options.data[0]), sentence: sentence) {
+            Console.complain("This recovery is complete already. Nothing was changed.")
+            return try report(done)
+        }
         let order = try await Wiring.house.carryOutRecovery(
             OpenOptions(directory: absolute(options.data[0]), secretFile: options.secretFile.map(absolute)),
             sentence: sentence, signIn: RecoveryOperators.signIn)
+        try report(order)
+    }
+
+    private func report(_ order: RecoveryOrder) throws {
         guard !options.json else { return try say(order) }
         Console.say(
             "The centre continues from \(order.name) as number \(order.number), generation \(order.generation).")

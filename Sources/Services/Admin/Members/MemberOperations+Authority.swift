@@ -5,6 +5,7 @@ import NodeBase
 import Records
 import Replication
 import Roles
+import Storage
 import StoreBase
 import TerritoryShard
 import Transport
@@ -18,9 +19,14 @@ extension MemberOperations {
     func replaceAuthority(
         _ change: MemberChangeRequest, _ known: MembershipPlan.Knowledge, on basis: MembershipBasis, _ caller: Caller
     ) async throws(NodeError) -> MemberChangeAnswer {
-        let (leaving, refused) = try excluded(by: change, known)
         let group = known.group(known.membership.voters, learners: known.membership.learners)
         var outcome = MemberChangeAnswer(before: group, after: group, isDone: false, warning: "")
+        if try hasShutOut(change.nodes, known) {
+            _ = try await acts.confirmedReadIndex(.cards)
+            if !change.isDryRun { outcome.finish(isChanged: false) }
+            return outcome
+        }
+        let (leaving, refused) = try excluded(by: change, known)
         if !leaving.isEmpty {
             let removal = MemberChangeRequest(
                 verb: .remove, nodes: leaving.map { "\($0.number)" }, isDryRun: change.isDryRun, force: change.force)
@@ -41,6 +47,34 @@ extension MemberOperations {
         }
         outcome.finish()
         return outcome
+    }
+
+    /// Returns true if nodes are named, and none of them has the present authority's key or a certificate of it.
+    func hasShutOut(_ names: [String], _ known: MembershipPlan.Knowledge) throws(NodeError) -> Bool {
+        let authority = decisions.law.current.authority
+        guard !names.isEmpty, let last = authority.last else { return false }
+        let seats = try NodeError.translated(store.seats()).filter(\.isInUse)
+        for name in names {
+            let named = seats.filter { $0.name == name }
+            guard named.allSatisfy({ $0.key.map { authority.isRefused($0.hex) } ?? false }) else { return false }
+            guard named.isEmpty else { continue }
+            guard let id = try? known.replica(name), known.membership.isRetired(id),
+                try NodeError.translated(wasRemoved(id, before: last))
+            else { return false }
+        }
+        return true
+    }
+
+    private func wasRemoved(_ id: ReplicaID, before change: AuthorityChange) throws(StorageError) -> Bool {
+        let removals = try store.journal.rows(action: "member.remove", limit: 1) { row in
+            if case .member(_, id.number, _, _, _)? = row.control { true } else { false }
+        }
+        let matter = Decision.Matter.authorityReplaced(change)
+        let replacements = try store.journal.rows(action: matter.action, limit: 1) { row in
+            if case .decision(let decision)? = row.control { decision.matter == matter } else { false }
+        }
+        guard let removal = removals.first, let replacement = replacements.first else { return false }
+        return removal.at < replacement.at
     }
 
     /// Returns the nodes of the centre that must leave, and the keys of territories' nodes that get no certificate.

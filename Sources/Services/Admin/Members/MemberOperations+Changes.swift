@@ -28,7 +28,7 @@ extension MemberOperations {
     func isInEffect(_ request: MemberChangeRequest) async throws(NodeError) -> Bool {
         let known = try await settledKnowledge()
         switch request.verb {
-        case .rekey: return false
+        case .rekey: return try hasShutOut(request.nodes, known)
         case .goOn: return try awaitedSeats().isEmpty
         // A request that cannot be planned is not in effect. Its execution reports the reason.
         default: return (try? MembershipPlan(request, known))?.steps.isEmpty ?? false

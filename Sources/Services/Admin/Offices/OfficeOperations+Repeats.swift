@@ -1,6 +1,8 @@
 import CentreState
 import Contract
+import Law
 import NodeBase
+import Records
 import Roles
 import Storage
 import Uplink
@@ -13,14 +15,39 @@ extension OfficeOperations {
         let (all, bodies) = try NodeError.translated((try store.seats(), try store.bodies()))
         let change = try spelled(request, bodies)
         let seats = all.filter { $0.territory == change.territory }
-        guard change.isInEffect(office: bodies.first { $0.code == change.territory }, seats: seats) else { return nil }
+        let office = bodies.first { $0.code == change.territory }
+        let newNodes = try nodes(joinedAfter: change, seats).joined(separator: ", ")
+        guard !newNodes.isEmpty || change.isInEffect(office: office, seats: seats) else { return nil }
         var answer = BodyAnswer(
             territory: change.territory, isDone: !change.isDryRun, closes: [], records: 0, warning: "", token: nil)
         if change.verb == .retire { answer.awaited = seats.filter(\.isClosing).map(\.name) }
-        if change.verb == .reseat, !seats.contains(where: { $0.officeClosure != nil }) {
+        if !newNodes.isEmpty {
+            answer.warning = "These nodes have joined since this act: \(newNodes). To replace them, give another act."
+        } else if change.verb == .reseat, !seats.contains(where: { $0.officeClosure != nil }) {
             answer.warning = "No token was made. If you need one: esep cluster token --territory \(change.territory)"
         }
         return answer
+    }
+
+    /// Days within which an order's number names the same order. The date of a request defaults to today, and numbers
+    /// start again each year.
+    private static let sameOrderDays = 31
+
+    /// Returns the nodes in use if the same order has replaced all nodes of the territory before.
+    private func nodes(joinedAfter change: BodyChangeRequest, _ seats: [CentreSeat]) throws(NodeError) -> [String] {
+        let present = seats.filter(\.isInUse).map(\.name)
+        guard change.verb == .reseat, change.node == nil, !present.isEmpty, present.count < seats.count else {
+            return []
+        }
+        let order = try ActRequest(change.act)
+        let days = order.date.adding(days: -Self.sameOrderDays)...order.date.adding(days: Self.sameOrderDays)
+        func isSameOrder(_ row: CentreAuditLog.Row) -> Bool {
+            guard case .territory(let act)? = row.control, act.territory == change.territory else { return false }
+            return act.name.isEmpty && act.act.number == order.number && days.contains(act.act.date)
+        }
+        let action = TerritoryAct.Verb.reseated.action
+        let earlier = try NodeError.translated(store.journal.rows(action: action, limit: 1, isSameOrder))
+        return earlier.isEmpty ? [] : present
     }
 }
 

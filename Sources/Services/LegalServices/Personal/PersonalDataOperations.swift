@@ -50,6 +50,8 @@ package struct PersonalDataOperations {
             case .correct: return .value(try await matters.correct(request, call.caller))
             }
         }
+        handlers.repeats[.changePersonal] = { call throws(NodeError) in try matters.repeatedDestruction(call.request())
+        }
         handlers[.holdPersonal] = { call throws(NodeError) in
             let request: PersonalChangeRequest = try call.request()
             let verb: Hold = try ServiceCall.verb(request.verb)

@@ -5,6 +5,7 @@ package import Contract
 import Law
 package import NodeBase
 package import Records
+import Replication
 import Storage
 import StoreBase
 import Wire
@@ -59,6 +60,9 @@ package struct RestrictionOrders {
         let until = try request.until.map { text throws(NodeError) in try Day(text, of: "until") }
         let act = PersonalAct(
             verb, number: register.next, parts: parts, ground: ground, day: SystemClock.today, until: until)
+        if kept.isEmpty, let earlier = register.matter(begunBy: act, order: request.act.number) {
+            return try await confirmedRepeat(of: earlier)
+        }
         let rewritten = kept.sorted { $0.key < $1.key }.map(\.value)
         // Records that do not describe the person do not state the names that the act must leave out.
         let named = lines.contains(where: \.isTextOnly) ? lines + (person?.lines ?? []) : lines
@@ -84,6 +88,12 @@ package struct RestrictionOrders {
         on verb: PersonalAct.Verb, _ request: PersonalChangeRequest, _ caller: Caller
     ) async throws(NodeError) -> PersonalMatterAnswer {
         let matter = try scope.matter(request.matter, field: "matter")
+        if matter.hasEnded(by: verb, order: request.act.number) {
+            let answer = try await confirmedRepeat(of: matter)
+            // The interruption can have come before the texts were restored.
+            if verb == .unblock, !request.isDryRun { try await restoreTexts(of: matter, caller) }
+            return answer
+        }
         let lines = try scope.lines(of: matter)
         var act = PersonalAct(
             verb, number: matter.number, ground: request.ground ?? matter.ground, day: SystemClock.today)
@@ -103,10 +113,31 @@ package struct RestrictionOrders {
             }
         }
         let answer = try await commit(act, request, about: lines, notifying: addressees, caller)
-        guard verb == .unblock, !request.isDryRun else { return answer }
+        if verb == .unblock, !request.isDryRun { try await restoreTexts(of: matter, caller) }
+        return answer
+    }
+
+    private func restoreTexts(of matter: PersonalRegister.Matter, _ caller: Caller) async throws(NodeError) {
         do throws(NodeError) { try await corrections.restoreTexts(of: matter, caller) } catch {
             throw .textsNotRestored(error)
         }
+    }
+
+    /// Returns the matter if the request repeats its destruction, which then needs no second officer again.
+    func repeatedDestruction(_ request: PersonalChangeRequest) throws(NodeError) -> PersonalMatterAnswer? {
+        guard request.verb == "destroy", !request.isExpired,
+            let number = request.matter.flatMap({ UInt32(exactly: $0) }),
+            register.matters[number]?.hasEnded(by: .destroy, order: request.act.number) == true
+        else { return nil }
+        return try answers.status(of: request.matter)
+    }
+
+    private func confirmedRepeat(of matter: PersonalRegister.Matter) async throws(NodeError) -> PersonalMatterAnswer {
+        // A leader that was cut off can know a state that its successor has changed.
+        _ = try await queries.acts.confirmedReadIndex(.cards)
+        guard register.matters[matter.number] == matter else { throw .outdatedPlan }
+        var answer = try answers.status(of: UInt64(matter.number))
+        answer.isRepeat = true
         return answer
     }
 
@@ -175,6 +206,28 @@ package struct RestrictionOrders {
         for line in lines {
             let persons = try known.sources([line]).flatMap { $0.person + $0.others }
             try AuditLogWords.requireNameless(texts, about: persons)
+        }
+    }
+}
+
+extension PersonalRegister {
+    /// Returns the block or hold in force that this order has begun for the same data, ground and term.
+    fileprivate func matter(begunBy act: PersonalAct, order: String) -> Matter? {
+        guard let record = act.parts.first?.record else { return nil }
+        let state: State = act.verb == .hold ? .held : .blocked
+        return matters(of: record).first {
+            $0.state == state && $0.begun.number == order && $0.ground == act.ground && $0.until == act.until
+                && Set($0.parts) == Set(act.parts)
+        }
+    }
+}
+
+extension PersonalRegister.Matter {
+    /// Returns true if this order has ended the matter in the way of the verb.
+    fileprivate func hasEnded(by verb: PersonalAct.Verb, order: String) -> Bool {
+        switch (verb, state) {
+        case (.unblock, .unblocked), (.destroy, .destroyed), (.release, .released): act.number == order
+        default: false
         }
     }
 }

@@ -227,6 +227,15 @@ extension LocalNodeFactory {
         return try complete(order, files, at: SystemClock.wallMilliseconds)
     }
 
+    /// Returns the recovery with this sentence if it is complete, and no other one is prepared.
+    package func completedRecovery(in path: String, sentence: String) throws(NodeError) -> RecoveryOrder? {
+        let directory = NodeDirectory(path)
+        guard try RecoveryOrder.load(directory) == nil,
+            let order = try RecoveryOrder.load(directory, from: directory.completedRecovery), order.sentence == sentence
+        else { return nil }
+        return order
+    }
+
     /// Returns the prepared recovery and the opened files of the node. Throws unless the sentence is the right one.
     package func prepared(
         _ options: OpenOptions, sentence: String
@@ -264,6 +273,7 @@ extension LocalNodeFactory {
             // The new number has acknowledged nothing yet, so it does not matter whether the files are a copy.
             try CentreDirectoryTrust(directory: directory, configuration: configuration).take()
             try files.keyring.close()
+            try order.save(directory, to: directory.completedRecovery)
             // Removed last: until then the operator can repeat this step.
             try FileManager.default.removeItem(atPath: directory.recoveryOrder)
         } catch {
@@ -368,24 +378,26 @@ extension RecoveryOrder {
     }
 
     /// Reads the prepared recovery of a node; nil if there is none.
-    static func load(_ directory: NodeDirectory) throws(NodeError) -> RecoveryOrder? {
-        guard FileManager.default.fileExists(atPath: directory.recoveryOrder) else { return nil }
+    static func load(_ directory: NodeDirectory, from file: String? = nil) throws(NodeError) -> RecoveryOrder? {
+        let file = file ?? directory.recoveryOrder
+        guard FileManager.default.fileExists(atPath: file) else { return nil }
         do {
-            return try JSONDecoder().decode(Self.self, from: Data(try directory.read(directory.recoveryOrder)))
+            return try JSONDecoder().decode(Self.self, from: Data(try directory.read(file)))
         } catch {
             throw NodeError(
-                .damaged, "\(directory.recoveryOrder) cannot be read: \(error).",
+                .damaged, "\(file) cannot be read: \(error).",
                 remedy: "Remove the file and prepare the recovery again. The copy beside it holds the earlier files.")
         }
     }
 
-    func save(_ directory: NodeDirectory) throws(NodeError) {
+    func save(_ directory: NodeDirectory, to file: String? = nil) throws(NodeError) {
+        let file = file ?? directory.recoveryOrder
         do {
             let encoder = JSONEncoder()
             encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
-            try directory.write([UInt8](try encoder.encode(self)), to: directory.recoveryOrder)
+            try directory.write([UInt8](try encoder.encode(self)), to: file)
         } catch {
-            throw NodeError(.inner, "\(directory.recoveryOrder) cannot be written: \(error).")
+            throw NodeError(.inner, "\(file) cannot be written: \(error).")
         }
     }
 }
