@@ -15,9 +15,13 @@ extension TerritoryStore {
     /// entries come from the other copy's own log, its former logs, and its table `aside`. Calling it twice changes
     /// nothing.
     ///
-    /// - Parameter isTrial: true to count the entries without storing them.
-    package func adopt(_ other: AdoptedShard, isTrial: Bool) throws(StorageError) -> Adoption {
-        var adoption = Adoption(isTrial: isTrial)
+    /// - Parameters:
+    ///   - isTrial: true to count the entries without storing them.
+    ///   - inspect: receives each entry that this shard lacks. It must not use the shard.
+    package func adopt(
+        _ other: AdoptedShard, isTrial: Bool, inspect: @escaping (QuarantineEntry) -> Void = { _ in }
+    ) throws(StorageError) -> Adoption {
+        var adoption = Adoption(isTrial: isTrial, inspect: inspect)
         // The adopted cards can need an edition that the centre has lost.
         let decisions = try other.read { store throws(StorageError) -> [LostActs.Row]? in
             try store.file.read(LostActs.adoptable)
@@ -192,7 +196,7 @@ private struct AdoptedLog {
 }
 
 /// Result of `adopt`.
-package struct Adoption: Sendable {
+package struct Adoption {
     /// Number of entries that were set aside. The node moves them at its next start.
     package private(set) var count: UInt64 = 0
     /// Entries that damage has destroyed, and that the centre had not acknowledged.
@@ -204,9 +208,11 @@ package struct Adoption: Sendable {
     /// True if damage hides the centre's decisions that the other node has kept.
     package fileprivate(set) var lacksDecisions = false
     private let isTrial: Bool
+    private let inspect: (QuarantineEntry) -> Void
 
-    fileprivate init(isTrial: Bool) {
+    fileprivate init(isTrial: Bool, inspect: @escaping (QuarantineEntry) -> Void) {
         self.isTrial = isTrial
+        self.inspect = inspect
     }
 
     fileprivate mutating func lose(_ at: LogAddress) {
@@ -224,6 +230,8 @@ package struct Adoption: Sendable {
         let isNew =
             try isTrial
             ? !QuarantineRows.holds(entry, connection) : run.insert(entry, after: before, connection, of: seat)
-        if isNew { count += 1 }
+        guard isNew else { return }
+        count += 1
+        inspect(entry)
     }
 }

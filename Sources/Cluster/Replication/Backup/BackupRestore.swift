@@ -174,12 +174,28 @@ package struct BackupRestore {
         return next(directory, own)
     }
 
-    /// Makes the checks of `run`, except SQLite's check of the restored file. Changes nothing.
-    package func check(to path: String, secretFile: String?, progress: (UInt64, UInt64) -> Void) throws(NodeError) {
+    /// Makes the checks of `run`. SQLite checks only files, so the store is written and deleted again.
+    package func check(
+        to path: String, secretFile: String?, acceptsDamage: Bool, progress: (UInt64, UInt64) -> Void
+    ) throws(NodeError) {
         let directory = NodeDirectory(path)
-        try Self.requireFree(directory, newSecretFile(secretFile, directory))
+        let existing = Self.existingPart(of: directory)
+        try Self.prepare(directory, newSecretFile(secretFile, directory))
+        defer {
+            Self.clear(directory)
+            var folder = directory.root
+            while folder.path != existing, rmdir(folder.path) == 0 { folder.deleteLastPathComponent() }
+        }
+        try writeCheckedStore(directory, acceptsDamage: acceptsDamage, progress)
+    }
+
+    private func writeCheckedStore(
+        _ directory: NodeDirectory, acceptsDamage: Bool, _ progress: (UInt64, UInt64) -> Void
+    ) throws(NodeError) {
         try checkSpace(directory)
-        try backup.read(.store) { _, done throws(NodeError) in progress(done, backup.head.bytes) }
+        try NodeError.translated(SmallFile.replace(Self.mark(directory), with: []))
+        try writeStore(directory, progress)
+        if !acceptsDamage { try checkStore(directory) }
     }
 
     /// The secret usually survives the loss of the directory. Its file then serves, and outlives a failed restore.
@@ -203,10 +219,7 @@ package struct BackupRestore {
         let newSecretFile = self.newSecretFile(secretFile, directory)
         try Self.prepare(directory, newSecretFile)
         do throws(NodeError) {
-            try checkSpace(directory)
-            try NodeError.translated(SmallFile.replace(Self.mark(directory), with: []))
-            try writeStore(directory, progress)
-            if !acceptsDamage { try checkStore(directory) }
+            try writeCheckedStore(directory, acceptsDamage: acceptsDamage, progress)
             try writeIndex(directory)
             var configuration = backup.content.configuration
             configuration.secretFile = secretFile

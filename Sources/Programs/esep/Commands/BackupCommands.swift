@@ -311,7 +311,8 @@ struct BackupRestoreCommand: Command {
         let progress = ShownProgress(unit: "bytes")
         defer { progress.finish() }
         guard !dryRun else {
-            try restore.check(to: absolute(data), secretFile: secret.path, progress: progress.update)
+            try restore.check(
+                to: absolute(data), secretFile: secret.path, acceptsDamage: damaged, progress: progress.update)
             return nil
         }
         return try restore.run(

@@ -44,11 +44,18 @@ extension CentreCards {
         let record = amendment.record
         guard let request = record.heldCancellations.first else { throw .notHeld(number) }
         try requireOtherOfficer(than: record.heldCancellations.map { record.note(.official, of: $0) }, caller)
+        let document = amendment.cancellation(reason: record.note(.correctionReason, of: request))
         var problems = try [record.problemOfBlock, problemOfCancellation(record)].compactMap(\.self)
+        if problems.isEmpty, let problem = try problemOfChange(record, bySender: nil) { problems = [problem] }
+        if problems.isEmpty, case .refused(let found) = try drafted(amendment, with: document, caller) {
+            problems = found
+        }
         if problems.isEmpty {
-            guard !isDryRun else { return }
+            guard !isDryRun else {
+                _ = try await queries.acts.dryRun([])
+                return
+            }
             try await queries.acts.journal("hold.cancellation", [], at: position, terms: number, caller)
-            let document = amendment.cancellation(reason: record.note(.correctionReason, of: request))
             guard case .refused(let found) = try await amend(amendment, with: document, caller) else { return }
             problems = found
         }

@@ -176,12 +176,21 @@ extension DocumentService {
     ) async throws(NodeError) -> SubmissionOutcome {
         if let problem = amendment.record.problemOfBlock { return .refused([problem]) }
         if let problem = try problemOfChange(amendment.record, bySender: nil) { return .refused([problem]) }
+        let entry = try drafted(amendment, with: bytes, adding: changes, restores: restores, isHeld: isHeld, caller)
+        return try await store(entry, isTyped: caller.isTyping)
+    }
+
+    /// Validates an amendment against the record, and returns its entry. Stores nothing.
+    func drafted(
+        _ amendment: Amendment, with bytes: [UInt8], adding changes: [FieldChange] = [], restores: Bool = false,
+        isHeld: Bool = false, _ caller: Caller
+    ) throws(NodeError) -> Drafter.Drafted {
         let now = now()
         let record = ShownRecord(amendment.target, amendment.record)
         let opening = amendment.record.documents[0].at
         let keys = try fixedKeys(of: amendment.record)
         let decided = try decidedFields(of: amendment.record)
-        let drafted = drafters.using { drafter -> Drafter.Drafted in
+        return drafters.using { drafter -> Drafter.Drafted in
             let checked = bytes.withUnsafeBufferPointer {
                 drafter.check($0, kind: nil, sender: caller.sender, region: amendment.region, receivedMilliseconds: now)
             }.map { document in
@@ -203,7 +212,6 @@ extension DocumentService {
                     document, target: amendment.target, record: record, opening: opening, restores: restores)
             }
         }
-        return try await store(drafted, isTyped: caller.isTyping)
     }
 }
 

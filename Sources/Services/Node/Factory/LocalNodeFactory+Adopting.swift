@@ -63,20 +63,29 @@ extension LocalNodeFactory {
             }
         }
         let dictionaries = BlockDictionaries(try Self.catalogue())
+        var needsKeys = false
         let (report, lost, doubted) = try NodeError.translating { () throws(StorageError) in
             let lock = try DirectoryLock(directory: directory.root.path, isReadOnly: true)
             defer { withExtendedLifetime(lock) {} }
             let store = try TerritoryStore(path: files.directory.store, seat: own.territorySeat, formers: own.logs)
             let foreign = try AdoptedShard(path: directory.store, seat: other.territorySeat, formers: other.logs)
             if isLostSeat, !isTrial { try store.awaitDownlink() }
-            let adoption = try store.adopt(foreign, isTrial: isTrial)
+            let opener = BlockOpener(dictionaries: dictionaries, trees: try files.keyring.trees())
+            let adoption = try store.adopt(foreign, isTrial: isTrial) { row in
+                guard isTrial, !needsKeys, let entry = try? EntryCodec.decode(row.bytes) else { return }
+                needsKeys = !opener.undecrypted(in: entry, by: row.at.author, salt: row.salt).isEmpty
+            }
             let lost = try store.aside.blocksWithoutKey(in: files.keyring)
             let doubted = try Self.undecrypted(in: store, by: files.keyring, dictionaries)
             try foreign.close()
             try store.close()
             return (AdoptReport(adoption, author: other.author, last: foreign.last), lost, doubted)
         }
-        if !lost.isEmpty || !doubted.isEmpty, !isTrial {
+        guard needsKeys || !lost.isEmpty || !doubted.isEmpty else { return report }
+        if isTrial {
+            let keys = try Self.openKeys(in: copy)
+            try NodeError.translated(keys.close())
+        } else {
             try Self.regain(lost, doubted, files.keyring, from: copy, dictionaries)
         }
         return report
