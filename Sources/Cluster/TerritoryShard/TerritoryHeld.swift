@@ -35,6 +35,11 @@ extension TerritoryStore {
         }
     }
 
+    /// Returns the territories that have opened a record which was handed to this one.
+    package func territoriesOfHeldRecords() throws(StorageError) -> [String] {
+        try file.read { connection in try connection.rows("SELECT DISTINCT territory FROM held") { $0.text(0) } }
+    }
+
     /// `ShardMigration` creates the index.
     static let noticeIndex = "CREATE INDEX IF NOT EXISTS notices_of_record ON notices(text)"
 

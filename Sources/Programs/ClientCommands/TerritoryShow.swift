@@ -24,9 +24,10 @@ struct TerritoryShow: NodeCommand {
     }
 
     private func showOther(_ code: String) async throws {
-        let all: [TerritoryAnswer] = try await connection.withClient { try await $0.list(.listTerritories) }
-        let nodes = all.filter { $0.territory.lowercased() == code.lowercased() }
-        guard let first = nodes.max(by: { $0.flow < $1.flow }) else {
+        let nodes: [TerritoryAnswer] = try await connection.withClient {
+            try await $0.list(.listTerritories, query: [("territory", code)])
+        }
+        guard !code.isEmpty, let first = nodes.max(by: { $0.flow < $1.flow }) else {
             throw Failure("\(code) has no node.", remedy: "`esep territory list` shows the territories.")
         }
         // Programs expect one object. They get the node that needs an operator first.

@@ -102,7 +102,9 @@ struct OfficerResetList: Command {
         if let file { return try await options.send("reset", try OfficerFile.rows(in: fileBytes(file), areNew: false)) }
         let connection = options.shared.connection
         let all: [OfficerAnswer] = try await connection.withClient { try await $0.list(.listOfficers) }
-        var logins = try Self.chosen(from: all, territories: territory, onlyExposed: exposed, on: today)
+        var codes: [String] = []
+        for code in territory { codes.append(try await spelling(of: code, among: all)) }
+        var logins = try Self.chosen(from: all, territories: codes, onlyExposed: exposed, on: today)
         if case .session(let own)? = try connection.credential(), logins.contains(own.login) {
             logins.removeAll { $0 == own.login }
             Console.complain("Your own login is left out. For it, run `esep officer reset \(own.login)`.")
@@ -112,6 +114,16 @@ struct OfficerResetList: Command {
             return Console.say("No officer is left to reset. Nothing was changed.")
         }
         try await options.send("reset", logins.map { .init(login: $0) })
+    }
+
+    /// Returns a code as the centre spells it. The centre refuses an unknown code.
+    private func spelling(of code: String, among officers: [OfficerAnswer]) async throws -> String {
+        let places = ["", "centre"] + officers.map { $0.territory.lowercased() }
+        if places.contains(code.lowercased()) { return code }
+        let nodes: [TerritoryAnswer] = try await options.shared.connection.withClient {
+            try await $0.list(.listTerritories, query: [("territory", code)])
+        }
+        return nodes.first?.territory ?? code
     }
 
     /// Returns the chosen officers who can sign in, today or later. The request names each of them, so that the second

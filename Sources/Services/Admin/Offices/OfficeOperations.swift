@@ -44,7 +44,11 @@ package struct OfficeOperations {
     }
 
     package func add(to handlers: inout Handlers) {
-        handlers[.listTerritories] = { _ throws(NodeError) in .list(try overview.list()) }
+        handlers[.listTerritories] = { call throws(NodeError) in
+            let code = (call.query["territory"] ?? "").lowercased()
+            let all = try overview.list()
+            return .list(all.filter { code.isEmpty || $0.territory.lowercased() == code })
+        }
         handlers[.changeBody] = { call throws(NodeError) in
             let request: BodyChangeRequest = try call.request()
             return .value(try await changeBody(request, caller: call.caller))

@@ -115,13 +115,22 @@ extension TerritoryService {
         handlers[.listFindings] = { call throws(NodeError) in .list(try self.heldFindings(call)) }
         handlers[.listLimitations] = { call throws(NodeError) in .value(try self.passedLimitations(call)) }
         handlers[.showDesk] = { call throws(NodeError) in .value(try await self.waitingWork(for: call.caller)) }
-        handlers.spellTerritoryFilters { code, _ throws(NodeError) in
-            let regions = self.law.catalogue.editions.flatMap(\.regions).map(\.code)
-            let codes = TerritoryCodes(seated: [self.node.seat.territory], added: [], closed: [:], regions: regions)
-            // Only the centre knows all bodies, and any of them can have opened a record that this node holds.
-            return codes.known(code) ?? code
-        }
+        handlers.spellTerritoryFilters { code, _ throws(NodeError) in try self.spelling(ofFilter: code) }
         return handlers
+    }
+
+    /// Returns the known spelling of a code. Only the centre knows all bodies, so this node accepts the regions and the
+    /// bodies whose records it holds.
+    private func spelling(ofFilter code: String) throws(NodeError) -> String {
+        if TerritoryCodes.reserved.contains(code) { return code }
+        let regions = law.catalogue.editions.flatMap(\.regions).map(\.code)
+        var codes = TerritoryCodes(seated: [node.seat.territory], added: [], closed: [:], regions: regions)
+        if let known = codes.known(code) { return known }
+        codes.added = Set(try NodeError.translated(node.store.territoriesOfHeldRecords()))
+        if let known = codes.known(code) { return known }
+        throw NodeError(
+            .invalid, "\(code) is not a region, and this node holds no record of a body with this code.",
+            remedy: "Correct the code, or ask the centre.", field: "territory")
     }
 
     /// Does nothing: only the centre stores requests for a second officer.
