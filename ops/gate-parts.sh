@@ -59,6 +59,7 @@ define_interop_parts() {
     for name in clickhouse uploads agreement; do part "interop/$name" "with_release Tests/Interop/$name"; done
     for name in opendata formats; do part "interop/$name" "Tests/Interop/$name"; done
     for name in 1 2 3 4; do part "workload/$name" 'with_release Tests/Interop/documents --minutes 15'; done
+    for name in $(seq 10); do part "operator/$name" 'with_release Tests/Interop/operator'; done
     part interop/alerts ops/watching/check
     scenarios=$(Tests/Browser/pages --list | awk '$1 != "pictures" { print $1 }')
     for name in $scenarios; do part "pages/$name" "with_release Tests/Browser/pages $name"; done

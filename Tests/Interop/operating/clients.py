@@ -1,0 +1,118 @@
+"""Senders that register wanted notices and repeat unanswered ones, and a duty officer who checks confirmed ones."""
+
+import contextlib
+import dataclasses
+import json
+import random
+import threading
+from collections.abc import Callable, Iterator
+from typing import Any
+
+import invented
+from nodes import TODAY
+from operating.cluster import Cluster, Json, Node
+from operating.staff import Staff
+
+PURPOSE = {"basis": "case 1", "purpose": "a check"}
+
+
+@dataclasses.dataclass
+class Card:
+    document: Json
+    code: str
+    is_acknowledged: bool = False
+    # Confirmed numbers that territories have shown.
+    numbers: set[str] = dataclasses.field(default_factory=set)
+
+
+class Clients:
+    def __init__(self, cluster: Cluster, staff: Staff) -> None:
+        self.cluster, self.staff = cluster, staff
+        self.example = json.loads(cluster.must("catalogue", "show", "WN-1", "--example"))
+        self.cards: dict[str, Card] = {}
+        self.is_over, self.submitting = threading.Event(), threading.Lock()
+
+    @contextlib.contextmanager
+    def working(self) -> Iterator[None]:
+        threads = [threading.Thread(target=self.repeat, args=[job], daemon=True) for job in (self.register, self.check)]
+        for thread in threads:
+            thread.start()
+        try:
+            yield
+        finally:
+            self.is_over.set()
+            for thread in threads:
+                thread.join()
+
+    def repeat(self, job: Callable[[], None]) -> None:
+        try:
+            while not self.is_over.wait(0.5):
+                job()
+        except Exception as error:
+            self.cluster.fail("crash: a client ends", repr(error))
+            raise
+
+    def all(self) -> list[Card]:
+        return list(self.cards.values())
+
+    def confirmed(self) -> list[Card]:
+        return [card for card in self.all() if card.numbers]
+
+    def unanswered(self, code: str) -> list[Card]:
+        return [card for card in self.all() if card.code == code and not card.is_acknowledged]
+
+    def new_card(self, code: str) -> Card:
+        """The office is the sender, so the card also counts after setup."""
+        serial = len(self.cards)
+        document = {name: value for name, value in self.example.items() if name not in ("settlement", "description")}
+        document |= {"doc_id": f"notice-{serial}", "case_no": f"case-{serial}", "person": invented.person(serial)}
+        document |= {"region": code, "sender_subject": code}
+        document |= dict.fromkeys(("doc_date", "event_date", "started"), str(TODAY))
+        return self.cards.setdefault(document["doc_id"], Card(document, code))
+
+    def submit(self, card: Card, node: Node) -> bool:
+        with self.submitting:
+            status, response = node.request("documents", card.document)
+            card.is_acknowledged |= 200 <= status < 300
+        if status == 422:
+            self.cluster.note(f"{node.name} rejects {card.document['doc_id']}: {response}")
+        return card.is_acknowledged
+
+    def forget_unconfirmed(self, code: str) -> None:
+        """Has the senders resubmit, as the manual demands after a territory has lost a disk or a seat."""
+        with self.submitting:
+            for card in self.all():
+                if card.code == code and not card.numbers:
+                    card.is_acknowledged = False
+
+    def read(self, node: Node, path: str, body: Json | None = None) -> Any:
+        return node.call(path, body, self.staff.readers.session(node))
+
+    def read_numbers(self, node: Node, limit: int = 12) -> Any:
+        page = self.read(node, f"records?kind=WN-1&newest=true&limit={limit}")
+        for line in page["records"] if page else []:
+            if line.get("number") and line.get("document") in self.cards:
+                self.cards[line["document"]].numbers.add(line["number"])
+        return page
+
+    def check_wanted(self, card: Card, node: Node) -> str:
+        """Returns the verdict, which is empty if the node refuses."""
+        response = self.read(node, "persons/find", {"iin": card.document["person"]["iin"]} | PURPOSE)
+        state: str = response["wanted"]["state"] if response else ""
+        self.cluster.counts[f"checks ({state or 'refused'})"] += 1
+        if state == "no_open_search":
+            self.cluster.fail("wanted: Not wanted", f"{card.document['doc_id']} {card.numbers} at {node.name}")
+        return state
+
+    def register(self) -> None:
+        if running := [node for node in self.cluster.offices() if node.is_running]:
+            node = random.choice(running)
+            waiting = self.unanswered(node.code)
+            self.submit(waiting[0] if waiting else self.new_card(node.code), node)
+            self.read_numbers(node)
+
+    def check(self) -> None:
+        confirmed, running = self.confirmed(), [node for node in self.cluster.all() if node.is_running]
+        if confirmed and running:
+            card = random.choice(confirmed[-5:] if random.random() < 0.7 else confirmed)
+            self.check_wanted(card, random.choice(running))

@@ -1,0 +1,87 @@
+"""Sets up the cluster, and executes the steps of two operators."""
+
+import contextlib
+import json
+import threading
+import time
+from collections.abc import Callable
+from pathlib import Path
+
+from operating import centre, disasters, health, processes, territories
+from operating.cluster import Fatal, Json, Node, Skip, until
+from operating.world import World
+
+CODES = ("KZ-75", "KZ-39", "KZ-10", "KZ-11", "KZ-15", "KZ-19", "KZ-23", "KZ-27")
+STEPS: dict[str, Callable[[World, Json], object]] = {
+    step.__name__: step for step in (
+        processes.start, processes.stop, processes.kill, processes.address, processes.renew, processes.join,
+        centre.member, centre.transfer, centre.rekey, centre.config, centre.enact,
+        territories.cap, territories.burst, territories.open_office, territories.retire, territories.reseat,
+        territories.rebuild, territories.backup, territories.restore, territories.export_bundle,
+        territories.import_bundle, territories.import_receipt, territories.bundle_key,
+        disasters.end_setup, disasters.race, disasters.flip, disasters.lose_centre,
+    )
+}
+# These steps need the cluster for themselves.
+DISASTERS = ("end_setup", "race", "flip", "lose_centre")
+
+
+def set_up(world: World) -> None:
+    cluster = world.cluster
+    first = cluster.nodes["c1"] = Node("c1", cluster.path("c1"))
+    cluster.must("node", "init", "--role", "centre", "--name", "c1", "--listen", first.listen, "--data", first.data)
+    cluster.start(first)
+    cluster.required_leader()
+    try:
+        for name in "c2", "c3":
+            processes.join(world, {"node": name, "at": "c1"})
+        cluster.must("centre", "member", "promote", "c2", "c3", "--data", first.data)
+        for name, code in zip(("t1", "t2"), CODES):
+            processes.join(world, {"node": name, "code": code, "at": "c1"})
+    except Skip as skip:
+        raise Fatal("status: a node cannot join a new cluster", "see the last commands") from skip
+    Path(cluster.path("backup.pub")).write_text(cluster.must("backup", "key", "--to", cluster.path("backup.key")))
+    health.heal(world)
+    # Without a confirmed card, the oracles about cards would pass in vain.
+    office, clients = cluster.node("t1"), world.clients
+    card = clients.new_card(office.code)
+    if not until(lambda: clients.submit(card, office) and clients.read_numbers(office) and card.numbers):
+        raise Fatal("cards: a new cluster confirms no card", office.request("documents", card.document))
+
+
+class Execution:
+    """A step with `beside` is the work of the second operator, and runs during the next step."""
+
+    def __init__(self, world: World) -> None:
+        self.world = world
+
+    def run(self, step: Json) -> None:
+        self.world.cluster.note(f"STEP {json.dumps(step)}")
+        with contextlib.suppress(Skip):
+            STEPS[step["do"]](self.world, step)
+            self.world.cluster.counts[step["do"]] += 1
+
+    def run_beside(self, step: Json) -> None:
+        try:
+            self.run(step | {"desk": 1})
+        except Exception as error:
+            self.world.cluster.fail("crash: the second operator's step fails", repr(error))
+            raise
+
+    def execute(self, step: Json) -> None:
+        world = self.world
+        if step["do"] in DISASTERS:
+            self.wait_for_colleague()
+        elif step.get("beside") and world.colleague is None:
+            world.colleague = threading.Thread(target=self.run_beside, args=[step], daemon=True)
+            world.colleague.start()
+            return
+        self.run(step)
+        self.wait_for_colleague()
+        time.sleep(step.get("pause", 0))
+        world.cluster.notice_ends()
+
+    def wait_for_colleague(self) -> None:
+        if self.world.colleague:
+            self.world.colleague.join()
+        self.world.colleague = None
