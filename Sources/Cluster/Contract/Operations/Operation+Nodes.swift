@@ -45,8 +45,8 @@ extension Operation {
         .get(
             "/v1/territories", .centre,
             "List the nodes of all territories with their replication progress and backlog.",
-            query: [.optional("territory", "Only the nodes of this territory.")],
             traits: [.isOpenDuringRecovery, .needsNoRecords],
+            query: [.optional("territory", "Only the nodes of this territory.")],
             answer: .list(TerritoryAnswer.self)))
     package static let changeBody = Operation(
         "changeBody",

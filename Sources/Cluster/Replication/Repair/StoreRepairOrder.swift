@@ -1,5 +1,4 @@
 import Foundation
-import Glibc
 package import NodeBase
 import Storage
 
@@ -95,8 +94,7 @@ extension StoreRepairOrder {
     }
 
     private static func inode(_ path: String) -> UInt64? {
-        var status = stat()
-        return stat(path, &status) == 0 ? UInt64(status.st_ino) : nil
+        (try? FileManager.default.attributesOfItem(atPath: path))?[.systemFileNumber] as? UInt64
     }
 }
 
