@@ -33,12 +33,12 @@ package struct Handlers: Sendable {
         by spelling: @escaping @Sendable (String, Contract.Operation) throws(NodeError) -> String
     ) {
         for (operation, handler) in all where operation.row.query.contains(where: { $0.name == "territory" }) {
-            all[operation] = { call throws(NodeError) in
-                var call = call
-                if let code = call.query["territory"], !code.isEmpty {
-                    call.query["territory"] = try spelling(code, call.operation)
-                }
-                return try await handler(call)
+            all[operation] = { (call: ServiceCall) async throws(NodeError) -> Answer in
+                guard let code = call.query["territory"], !code.isEmpty else { return try await handler(call) }
+                let known = try spelling(code, call.operation)
+                var spelled = call
+                spelled.query["territory"] = known
+                return try await handler(spelled)
             }
         }
     }

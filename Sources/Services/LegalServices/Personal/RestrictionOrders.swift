@@ -6,6 +6,7 @@ import Law
 package import NodeBase
 package import Records
 import Replication
+import Roles
 import Storage
 import StoreBase
 import Wire
