@@ -33,14 +33,21 @@ package struct Handlers: Sendable {
         by spelling: @escaping @Sendable (String, Contract.Operation) throws(NodeError) -> String
     ) {
         for (operation, handler) in all where operation.row.query.contains(where: { $0.name == "territory" }) {
-            all[operation] = { (call: ServiceCall) async throws(NodeError) -> Answer in
-                guard let code = call.query["territory"], !code.isEmpty else { return try await handler(call) }
-                let known = try spelling(code, call.operation)
-                var spelled = call
-                spelled.query["territory"] = known
-                return try await handler(spelled)
-            }
+            let spelled: Handler = { call throws(NodeError) in try await handler(call.spellingTerritory(by: spelling)) }
+            self[operation] = spelled
         }
+    }
+}
+
+extension ServiceCall {
+    fileprivate func spellingTerritory(
+        by spelling: (String, Contract.Operation) throws(NodeError) -> String
+    ) throws(NodeError) -> ServiceCall {
+        guard let code = query["territory"], !code.isEmpty else { return self }
+        let known = try spelling(code, operation)
+        var spelled = self
+        spelled.query["territory"] = known
+        return spelled
     }
 }
 
