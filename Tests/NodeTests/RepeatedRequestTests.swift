@@ -3,6 +3,7 @@ import Law
 import Records
 import Replication
 import StoreBase
+import TestSupport
 import Testing
 import Transport
 
