@@ -142,6 +142,15 @@ struct LargeCaseTests {
         #expect(try centre.says("1", of: "P5").hasPrefix("MOVED"))
     }
 
+    @Test func aTransferAfterManyDecisionsMovesASuspect() throws {
+        let event = ["event_date": "2025-01-10"]
+        let centre = try StoryCentre(.asWritten, [.suspect("P", Self.person(0), event)])
+        try centre.send(.suspect("M", Self.person(0), in: "75-2", on: "2025-05-05", event))
+        for place in 0..<260 { try centre.send(.decision("D\(place)", on: "2025-03-03", "RESUME")) }
+        try centre.send(.decision("T", on: "2025-04-07", "TRANS"))
+        #expect(try centre.says("1", of: "P").hasPrefix("MOVED"))
+    }
+
     @Test func aCardWithoutANumberJoinsNoneOfManyNamesakes() throws {
         let unnumbered = StatedPerson("Бөкенов Досым Серікұлы", birth: "1985-07-07")
         let centre = try StoryCentre(.asWritten, (0..<30).flatMap { cards(.namesakes, $0) })

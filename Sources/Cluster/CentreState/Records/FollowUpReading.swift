@@ -31,7 +31,7 @@ struct FollowUpReading {
         case .reference(_, let path): return try cards(of: kind, path, followUp.common)
         case .common(let link):
             guard let name = followUp.common else { return [] }
-            let all = try anchors(of: kind, link.path, name)
+            let all = try anchors(of: kind, link.path, name, isWhole: followUp.rule.isCausedByFirstCard)
             guard try all.count < Self.manyCards || canCount() else { return [] }
             return try cards(at: all, naming: name)
         case .person(let slot, _):
@@ -73,11 +73,11 @@ struct FollowUpReading {
     ///
     /// - Precondition: the rule is the first follow-up wherever it occurs, so no other card limits its day.
     func isPreceded(_ anchor: Int64, under rule: AccountRule.FollowUp, naming name: String) throws -> Bool {
-        guard case .common(let link) = rule.link, link.order == nil, rule.cover == nil else { return false }
-        let all = try anchors(of: rule.kind, link.path, name)
-        guard all.contains(anchor) else { return all.count >= CentreLimits.awaitingRecords }
-        // The new card can have pushed the cause out of the cards that are read.
-        guard all.count < CentreLimits.awaitingRecords else { return false }
+        guard case .common(let link) = rule.link, rule.isCausedByFirstCard else { return false }
+        let all = try anchors(of: rule.kind, link.path, name, isWhole: true)
+        guard all.contains(anchor) else { return all.count >= IndexLimits.values }
+        // The new card can have pushed the cause out of the cards that the index returns.
+        guard all.count < IndexLimits.values else { return false }
         func time(_ anchor: Int64) throws -> (Day, Stamp)? {
             guard let card = try cards(at: [anchor], naming: name).first, card.kind == rule.kind,
                 card.values.text(link.field) == name,
@@ -89,8 +89,10 @@ struct FollowUpReading {
         return try all.contains { other in try time(other).map { $0 < own } ?? false }
     }
 
-    private func anchors(of kind: String, _ path: String, _ name: String) throws -> [Int64] {
-        try values(preparer.blind.token(kind + "." + path, name)).prefix(CentreLimits.awaitingRecords).map { Int64($0) }
+    /// - Parameter isWhole: true for all cards that the index returns, false for the first ones.
+    private func anchors(of kind: String, _ path: String, _ name: String, isWhole: Bool = false) throws -> [Int64] {
+        try values(preparer.blind.token(kind + "." + path, name))
+            .prefix(isWhole ? IndexLimits.values : CentreLimits.awaitingRecords).map { Int64($0) }
     }
 
     private func cards(at anchors: [Int64], naming name: String) throws -> [FollowUpCard] {
@@ -121,6 +123,15 @@ struct FollowUpReading {
     }
 }
 
+extension AccountRule.FollowUp {
+    /// True if the earliest fitting card with a common number causes the claims of all records with that number. Later
+    /// cards then derive nothing again (`isPreceded`), so it is affordable to read all cards of a large case.
+    fileprivate var isCausedByFirstCard: Bool {
+        guard case .common(let common) = link else { return false }
+        return common.order == nil && cover == nil
+    }
+}
+
 /// A card that can cause claims of other records, without what is held of it.
 struct OpenedFollowUp {
     /// The card as it is, unless it is cancelled, after all its earlier versions.
@@ -134,7 +145,7 @@ struct OpenedFollowUp {
 /// Cards that were opened while no record changes. Each card of a person can cause claims of all the others. Without
 /// this memory, a new card about a person with 100 cards would open each of them 100 times.
 final class OpenedFollowUps {
-    private static let mostCards = 4_096
+    private static let mostCards = IndexLimits.values
     private var known: [Int64: OpenedFollowUp] = [:]
 
     func card(_ anchor: Int64, reading read: (Int64) throws -> OpenedFollowUp) throws -> OpenedFollowUp {
