@@ -151,6 +151,24 @@ struct LargeCaseTests {
         #expect(try centre.says("1", of: "P").hasPrefix("MOVED"))
     }
 
+    /// The last notice lacks the passport, so only the case number leads from the decision to it.
+    @Test(arguments: [20, 260]) func aDecisionReachesTheLastOfManyNotices(count: Int) throws {
+        let centre = try StoryCentre(.asWritten, [])
+        for place in 0..<count {
+            let birth = Day(year: 1950, month: 1, day: 2).adding(days: 40 * place).text
+            let other = StatedPerson("Омаров Ерлан", birth: birth, paper: "CD\(1_000_000 + 1_111 * place)")
+            if count == 20 { try centre.send(.suspect("S\(place)", other)) }
+            try centre.send(.search("N\(place)", other))
+        }
+        let foreigner = StatedPerson("Хан Али", birth: "1990-01-01", paper: "AB1234567", country: "AF")
+        let listed = StatedPerson("Хан Али", birth: "1990-01-01")
+        for card in [StoryCard.suspect("P", foreigner), .search("W", listed), .decision("D", listed)] {
+            try centre.send(card)
+        }
+        try centre.fixture.finishDeferredWork()
+        #expect(try centre.findings("R306") == ["R306 W"])
+    }
+
     @Test func aCardWithoutANumberJoinsNoneOfManyNamesakes() throws {
         let unnumbered = StatedPerson("Бөкенов Досым Серікұлы", birth: "1985-07-07")
         let centre = try StoryCentre(.asWritten, (0..<30).flatMap { cards(.namesakes, $0) })

@@ -52,6 +52,8 @@ enum DeferredWork: String {
     case corrected
     /// Hold or release the cards of the senders in `path`, those of the first one from this address on (`SenderHolds`).
     case senders
+    /// Judge the record by the test whose code and field are in `path`.
+    case test
 
     /// Work whose `record` is a position in a walk over a table, and not the record that the work is about.
     static let walks: [DeferredWork] = [
@@ -71,6 +73,10 @@ struct DeferredTasks: ApplyComponent {
 
     func put(off work: DeferredWork, on anchor: Int64, _ path: String = "") throws {
         try rows.insert(PendingRuleChecks.Key(anchor: anchor, code: work.rawValue, path: path), on: DeferredWork.day)
+    }
+
+    func put(off test: PendingRuleChecks.Key) throws {
+        try put(off: .test, on: test.anchor, test.code + " " + test.path)
     }
 
     /// Deletes all tasks of a kind, because another one replaces them. Returns their paths.
@@ -132,6 +138,10 @@ struct DeferredTasks: ApplyComponent {
             case .corrected: try apply.judge.validateCorrected(from: key.anchor)
             case .senders: try apply.senderHolds.review(key.path, from: key.anchor)
             case .places: try AccountTerritoryIndex(apply: apply).backfill(after: key.path)
+            case .test:
+                let code = String(key.path.prefix { $0 != " " })
+                let field = String(key.path.dropFirst(code.count + 1))
+                tests.insert(PendingRuleChecks.Key(anchor: key.anchor, code: code, path: field))
             case nil: throw StorageError.damaged(file: connection.file, what: "a deferred task \(key.code)")
             }
         }

@@ -10,24 +10,54 @@ extension NationalRuleEvaluator {
     ///
     /// - Parameters:
     ///   - scope: the scope, with its number in clear if the caller knows it.
+    ///   - changed: persons whose entries in the scope can have changed.
     ///   - strangers: persons of decisions whose meaning can have changed, ascending.
     ///   - records: returns the records with an event about a person in the scope.
     func noteTestsOfMatter(
-        _ scope: AccountScope, strangers: [SubjectNumber], records: (SubjectNumber) throws -> [Int64]
+        _ scope: AccountScope, changed: Set<SubjectNumber>, strangers: [SubjectNumber],
+        records: (SubjectNumber) throws -> [Int64]
     ) throws {
         guard let tests = law.meaningTests[scope.type] else { return }
         if scope.key.hasPrefix("#"), WrittenNumbers.isNumber(scope.key) {
             // A search has no event in its case, so only the index leads to it.
             let remarks = Dictionary(grouping: tests.filter(\.isShownBeside)) { $0.kind + "." + ($0.meant?.path ?? "") }
             for (domain, tests) in remarks {
-                let found = try apply.values(of: store.blind.token(domain, String(scope.key.dropFirst())))
-                for anchor in found.sorted().prefix(CentreLimits.awaitingRecords) { note(tests, of: Int64(anchor)) }
+                let all = try apply.values(of: store.blind.token(domain, String(scope.key.dropFirst())))
+                let found = try dependent(all.sorted().map { Int64($0) }, on: scope, by: tests, changed: changed)
+                for (place, anchor) in found.enumerated() { try note(tests, of: anchor, at: place) }
             }
         }
-        for person in strangers.prefix(CentreLimits.awaitingRecords) {
+        for (place, person) in strangers.enumerated() {
             for anchor in try records(person) {
                 let kind = try apply.standing(anchor)?.kind
-                note(tests.filter { $0.kind == kind }, of: anchor)
+                try note(tests.filter { $0.kind == kind }, of: anchor, at: place)
+            }
+        }
+    }
+
+    /// Number of searches in one case from which it pays to find those that a card cannot concern.
+    private static let manySearches = 16
+
+    /// Returns the searches of a case without those whose person has an unchanged entry in it. The tests of such a
+    /// search read only this entry, and do not ask whom else the search means.
+    private func dependent(
+        _ searches: [Int64], on scope: AccountScope, by tests: [NationalTest], changed: Set<SubjectNumber>
+    ) throws -> [Int64] {
+        guard searches.count >= Self.manySearches, law.persons == .present else { return searches }
+        var slots: Set<UInt16> = []
+        for test in tests {
+            guard case .onAccount(let search) = test.probe, search.type == scope.type, search.each == nil,
+                search.key == test.meant?.field
+            else { return searches }
+            slots.insert(search.slot)
+        }
+        let (sealed, rows, persons) = (apply.sealed(scope), AccountRows(connection), apply.persons())
+        return try searches.filter { anchor in
+            let subjects = try apply.slots(of: anchor)
+            return try slots.contains { slot in
+                guard let subject = subjects[slot] else { return true }
+                let person = try persons.person(of: subject)
+                return try changed.contains(person) || rows.entry(of: person, in: sealed) == nil
             }
         }
     }
@@ -65,8 +95,16 @@ extension NationalRuleEvaluator {
                     let path = edition.kind(test.kind)?.field(sharing.key.own)?.path
                 else { continue }
                 let found = try apply.values(of: store.blind.token(test.kind + "." + path, text))
-                for anchor in found.sorted().prefix(CentreLimits.awaitingRecords) { note([test], of: Int64(anchor)) }
+                for (place, anchor) in found.sorted().enumerated() { try note([test], of: Int64(anchor), at: place) }
             }
+        }
+    }
+
+    /// Notes the tests of one of many records. Those of the later records are deferred.
+    private func note(_ tests: [NationalTest], of anchor: Int64, at place: Int) throws {
+        guard place >= CentreLimits.awaitingRecords else { return note(tests, of: anchor) }
+        for key in Set(tests.map { PendingRuleChecks.Key(anchor: anchor, code: $0.code, path: $0.path) }) {
+            try apply.deferredTasks.put(off: key)
         }
     }
 

@@ -50,7 +50,10 @@ struct CaseWork: ApplyComponent {
             // If the scope has always had one person, no decision can mean another.
             let matter = apply.matters()
             let strangers = hasSeveral || newEvents == 0 ? matter.strangers(in: events) : []
-            try apply.judge.noteTestsOfMatter(scope, strangers: strangers) { try matter.records(about: $0, in: sealed) }
+            let persons = Set(changed.compactMap(\.subject))
+            try apply.judge.noteTestsOfMatter(scope, changed: persons, strangers: strangers) {
+                try matter.records(about: $0, in: sealed)
+            }
         }
         return events
     }

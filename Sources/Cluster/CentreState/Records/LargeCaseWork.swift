@@ -100,7 +100,8 @@ struct LargeCaseWork: ApplyComponent {
         apply.watchChanges.note(
             sealed, subjects: part.entries.compactMap(\.subject),
             isSearch: law.holding.searchTypes.contains(scope.type), entries: entries)
-        try apply.judge.noteTestsOfMatter(scope, strangers: part.strangers) {
+        let changed = Set(part.entries.compactMap(\.subject))
+        try apply.judge.noteTestsOfMatter(scope, changed: changed, strangers: part.strangers) {
             matter.records(about: $0, type: scope.type).sorted()
         }
     }
