@@ -169,6 +169,36 @@ struct LargeCaseTests {
         #expect(try centre.findings("R306") == ["R306 W"])
     }
 
+    private func transfers(_ count: Int) -> [StoryCard] {
+        (0..<count).map { .decision("T\($0)", on: "2025-02-10", "TRANS") }
+    }
+
+    @Test func aJoinAfterManyDecisionsConcernsEverySuspect() throws {
+        let centre = try StoryCentre(.asWritten, (0..<70).flatMap { cards(.suspects, $0) } + transfers(70))
+        try centre.send(.decision("J", on: "2025-04-07", "JOIN"))
+        #expect(try centre.fixture.store.findings.list(.init(code: "R305", isOpen: true)).count == 70)
+    }
+
+    @Test func aLateDecisionOfALargeCaseEndsAndExplainsFindings() throws {
+        let (centre, person) = (try StoryCentre(.asWritten, transfers(70)), Self.person(0))
+        let ended = ["case_no": "75-1", "instance": "FIRST", "outcome": "TERM", "court.act_date": "2025-06-02"]
+        try centre.send(StoryCard("CT-1", "C", Self.person(1), ended))
+        #expect(try centre.findings("R301") == ["R301 C"])
+        try centre.send(.decision("E", on: "2025-02-20", "TERM-N"))
+        try centre.send(.decision("R", on: "2025-02-25", "RESUME"))
+        try centre.send(.suspect("A", person, on: "2025-03-05", ["status": "ACCU"]))
+        try centre.send(.suspect("S", person, on: "2025-04-07"))
+        #expect(try centre.findings("R301", "V207") == [])
+    }
+
+    @Test func manyFinesHideNoOtherCardOfTheirPerson() throws {
+        let person = Self.namesake(0)
+        let centre = try StoryCentre(.asWritten, (0..<70).map { StoryCard("AD-1", "F\($0)", person, [:]) })
+        try centre.send(.suspect("A", person, on: "2025-03-05", ["status": "ACCU"]))
+        try centre.send(.suspect("S", person, on: "2025-04-07"))
+        #expect(try centre.findings("V207") == ["V207 S"])
+    }
+
     @Test func aCardWithoutANumberJoinsNoneOfManyNamesakes() throws {
         let unnumbered = StatedPerson("Бөкенов Досым Серікұлы", birth: "1985-07-07")
         let centre = try StoryCentre(.asWritten, (0..<30).flatMap { cards(.namesakes, $0) })

@@ -42,6 +42,30 @@ extension CentreApply {
             // An organisation has no statement, and can get thousands of fines a day.
             try connection.holds("SELECT 1 FROM said WHERE subject = ?", Int64(subject.number))
         else { return first }
+        return try kindsOfManyRecords(of: subject)
+    }
+
+    /// Returns the first records of each kind about a subject, so that many fines hide no other card.
+    func firstRecordsOfEachKind(of subject: SubjectNumber) throws -> [(anchor: Int64, kind: String)] {
+        let cards = try kindsOfRecords(ofSought: subject)
+        guard cards.count > CentreLimits.nationRecords else { return cards }
+        var counts: [String: Int] = [:]
+        return cards.filter { card in
+            counts[card.kind, default: 0] += 1
+            return counts[card.kind, default: 0] <= CentreLimits.nationRecords
+        }
+    }
+
+    /// Returns the first records of one kind about a subject.
+    func firstRecords(of kind: String, about subject: SubjectNumber) throws -> [Int64] {
+        let first = try kindsOfRecords(of: subject)
+        let isComplete = first.count < CentreLimits.nationRecords || first.allSatisfy { $0.kind == kind }
+        let cards = try isComplete ? first : firstRecordsOfEachKind(of: subject)
+        return cards.filter { $0.kind == kind }.map(\.anchor)
+    }
+
+    /// Returns the records of a subject up to the greater limit, `CentreLimits.soughtRecords`.
+    func kindsOfManyRecords(of subject: SubjectNumber) throws -> [(anchor: Int64, kind: String)] {
         if let cards = linkedCards?.sought[subject] { return cards }
         let select = try statements[.selectLinkedKinds]
         select.bind(Int64(subject.number), Int64(CentreLimits.soughtRecords))
@@ -81,9 +105,9 @@ extension CentreApply {
 
 /// Limits on what one decision reads.
 enum CentreLimits {
-    /// Records with one key that a national rule sees.
+    /// Records with one key or subject that a national rule reads, unless further ones can reverse its result.
     static let nationRecords = 64
-    /// Records of one subject among which the rules about searches look for cards of a kind.
+    /// Records of one subject among which a rule looks for cards of a kind.
     static let soughtRecords = 4_096
     /// Records that are judged or derived again at once because a record that they name has arrived.
     static let awaitingRecords = 256

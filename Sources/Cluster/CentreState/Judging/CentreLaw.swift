@@ -87,6 +87,9 @@ struct CentreLaw: Sendable {
             guard case .found(let search) = test.probe, search.isEarlier || test.isLasting, let key = search.key
             else { continue }
             askedOfOthers[test.kind, default: []].insert(key.own)
+            if search.subject == nil, search.kind != test.kind {
+                askedOfOthers[test.kind, default: []].formUnion(test.condition.fields)
+            }
         }
         // A new card is compared with the earlier ones about its persons, whose accounts it can change.
         for cards in rules.earlierCards.values.joined() {

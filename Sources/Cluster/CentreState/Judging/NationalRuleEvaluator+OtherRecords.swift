@@ -47,7 +47,7 @@ extension NationalRuleEvaluator {
     /// Notes a test for the other records about some subjects.
     private func note(_ test: NationalTest, about subjects: [UInt16: SubjectNumber], except anchor: Int64) throws {
         for subject in try apply.compared(Set(subjects.values)) {
-            for (other, kind) in try apply.kindsOfRecords(of: subject) where other != anchor && kind == test.kind {
+            for other in try apply.firstRecords(of: test.kind, about: subject) where other != anchor {
                 apply.judging.again.insert(PendingRuleChecks.Key(anchor: other, code: test.code, path: test.path))
             }
         }
@@ -78,10 +78,17 @@ extension NationalRuleEvaluator {
             if related?.isEmpty ?? false { continue }
             // The greater number decides which of two cards with one time is the later.
             let first = record.accepted.milliseconds + (test.holdsAnything && new == nil ? 0 : 1)
-            for other in view.records(kind: test.kind, keyPath: path, text: text)
+            // One card, such as the decision that joins a case, can concern all cards of a large case.
+            let isWide = search.subject == nil && search.kind != test.kind && WrittenNumbers.isNumber(text)
+            view.uncut = RuleLookups(
+                domains: isWide ? [test.kind + "." + path] : [], includesPersons: search.subject != nil)
+            for (place, other) in view.records(kind: test.kind, keyPath: path, text: text).enumerated()
             where (test.isLasting || other.acceptedMilliseconds >= first)
                 && !(test.holdsAnything && other.document == record.document && other.sender == record.sender)
             {
+                if isWide, place >= CentreLimits.nationRecords, !test.condition.holds(over: other.values, in: context) {
+                    continue
+                }
                 guard let known = try apply.known(RecordID(name: other.name)),
                     related?.contains(known.opening.packed) ?? true
                 else { continue }
@@ -118,7 +125,8 @@ extension NationalRuleEvaluator {
         guard types.contains(where: { tests[$0] != nil }) else { return }
         let isOfSearches = types.contains { tests[$0]?.keys.contains(where: law.searchKinds.contains) ?? false }
         for subject in subjects.sorted() {
-            var cards = try apply.kindsOfRecords(of: subject).filter { !law.searchKinds.contains($0.kind) }
+            let first = try isOfSearches ? apply.firstRecordsOfEachKind(of: subject) : apply.kindsOfRecords(of: subject)
+            var cards = first.filter { !law.searchKinds.contains($0.kind) }
             if isOfSearches { cards += try searches(about: subject) }
             for (anchor, kind) in cards { noteLastingTests(of: kind, anchor: anchor, types: types) }
         }
@@ -202,7 +210,7 @@ extension NationalRuleEvaluator {
         guard let found = try apply.standing(anchor) else { return }
         let subjects = try apply.persons().members(of: apply.parties(of: anchor).map(\.subject))
         for subject in subjects.sorted() {
-            for other in try apply.records(of: subject, limit: CentreLimits.nationRecords) where other != anchor {
+            for other in try apply.firstRecords(of: test.kind, about: subject) where other != anchor {
                 guard let standing = try apply.standing(other), standing.kind == test.kind,
                     standing.kind != found.kind || standing.number.packed > found.number.packed
                 else { continue }

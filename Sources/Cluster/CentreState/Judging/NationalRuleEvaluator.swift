@@ -128,8 +128,10 @@ struct NationalRuleEvaluator: ApplyComponent {
         let view = NationalRecordView(apply: apply, judged: own, subjects: subjects, asking: record.asking)
         func findings(omittingHeld: Bool) -> [Law.Finding] {
             view.omitsHeld = omittingHeld
-            return NationalRules.findings(
-                about: own, in: view, edition: record.judgingEdition, today: today, nature: .presence)
+            let edition = record.judgingEdition
+            return view.completing(edition.nationPlan(of: own.kind).presence, about: own, edition: edition) {
+                NationalRules.findings(about: own, in: view, edition: edition, today: today, nature: .presence)
+            }
         }
         var found = findings(omittingHeld: false)
         if view.heldRecords > 0 {
@@ -352,10 +354,7 @@ struct NationalRuleEvaluator: ApplyComponent {
         guard let first = tests.first, try !isSettled(tests, about: came, anchor: anchor) else { return }
         let found = tests.lazy.compactMap { test in
             view.omitsHeld = !test.holdsAnything
-            return NationalRules.finding(
-                of: test, about: came.record, in: view, edition: came.edition, today: self.today
-            )
-            .map { (test, $0) }
+            return view.finding(of: test, about: came.record, edition: came.edition).map { (test, $0) }
         }.first
         if let failure = view.failure { throw failure }
         let open = try openFindings(of: anchor).filter {
@@ -419,8 +418,7 @@ struct NationalRuleEvaluator: ApplyComponent {
 
     private func finding(of test: NationalTest, about came: PendingRuleChecks.Came) throws -> Law.Finding? {
         let view = NationalRecordView(apply: apply, judged: came.record, asking: came.asking)
-        let found = NationalRules.finding(
-            of: test, about: came.record, in: view, edition: came.edition, today: today)
+        let found = view.finding(of: test, about: came.record, edition: came.edition)
         if let failure = view.failure { throw failure }
         return found
     }

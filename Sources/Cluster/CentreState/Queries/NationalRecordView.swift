@@ -27,8 +27,12 @@ final class NationalRecordView: NationView {
     /// The record that the rules judge. A lookup by key finds the cards of its persons, however many others there are.
     var judged: NationRecord?
     var memory = Memory()
-    /// Cards of persons that tests have asked for, by subject and kind.
-    private var heldCards: [SubjectNumber: [String: [Int64]]] = [:]
+    /// Cards of persons that tests have asked for.
+    private var heldCards: [SubjectNumber: CardsOfPerson] = [:]
+    /// Lookups that have returned only their first records (`completing`).
+    var cut = RuleLookups()
+    /// Lookups that must return all records.
+    var uncut = RuleLookups()
     private let asking: PreparedLookups
     /// First error of a lookup. Rules cannot throw, so the caller throws this error after they return.
     var failure: (any Error)?
@@ -37,6 +41,13 @@ final class NationalRecordView: NationView {
     var omitsHeld = false
     /// Number of times that `omitsHeld` could have changed an answer.
     private(set) var heldRecords = 0
+
+    private struct CardsOfPerson {
+        /// Ascending anchors by kind.
+        var anchors: [String: [Int64]] = [:]
+        /// True if the person can have further cards.
+        var isCut = false
+    }
 
     /// Accounts and records that tests have asked for, by subject and by type or kind. The searches for one person are
     /// judged together and ask for the same, so their views share it.
@@ -61,12 +72,15 @@ final class NationalRecordView: NationView {
 
     func records(kind: String, keyPath: String, text: String) -> [NationRecord] {
         guarded([]) {
-            let anchors = try apply.values(of: token(kind + "." + keyPath, text)).map { Int64($0) }
-            let first = try valid(anchors, kind: kind)
+            let domain = kind + "." + keyPath
+            let anchors = try apply.values(of: token(domain, text)).map { Int64($0) }
+            let isWhole = uncut.domains.contains(domain)
+            let first = try valid(anchors, kind: kind, isWhole: isWhole)
             let found = try opened(first, having: (keyPath, text))
-            guard first.count == CentreLimits.nationRecords else { return found }
+            guard !isWhole, first.count == CentreLimits.nationRecords else { return found }
+            cut.domains.insert(domain)
             let own = try cardsOfJudgedPersons(kind: kind).subtracting(first.map(\.anchor)).sorted()
-            return try found + opened(valid(own, kind: kind)).filter { has($0, keyPath, text) }
+            return try found + opened(valid(own, kind: kind, isWhole: true)).filter { has($0, keyPath, text) }
         }
     }
 
@@ -74,9 +88,18 @@ final class NationalRecordView: NationView {
         guard let judged else { return [] }
         var anchors: Set<Int64> = []
         for subject in try apply.compared(Set(subjects(of: judged).values)) {
-            for card in try apply.kindsOfRecords(of: subject) where card.kind == kind { anchors.insert(card.anchor) }
+            let (cards, isCut) = try links(of: subject)
+            if isCut { cut.includesPersons = true }
+            for card in cards where card.kind == kind { anchors.insert(card.anchor) }
         }
         return anchors
+    }
+
+    /// Returns the cards about one subject, and true if further ones are omitted.
+    private func links(of subject: SubjectNumber) throws -> (cards: [LinkedCards.Card], isCut: Bool) {
+        if uncut.includesPersons { return (try apply.kindsOfManyRecords(of: subject), false) }
+        let cards = try apply.kindsOfRecords(of: subject)
+        return (cards, cards.count == CentreLimits.nationRecords)
     }
 
     func count(kind: String, keyPath: String, text: String) -> Int {
@@ -111,27 +134,30 @@ final class NationalRecordView: NationView {
             guard let subject = try subject(of: record, slot: slot) else { return [] }
             if let known = memory.records[subject]?[kind] { return known }
             let isSearch = apply.law.searchKinds.contains(record.kind)
-            let cards = try cards(about: subject, isSought: isSearch)[kind] ?? []
+            let person = try cards(about: subject, isSought: isSearch)
+            let (own, isWhole) = (person.anchors[kind] ?? [], !isSearch && uncut.includesPersons)
+            if !isSearch, person.isCut || own.count > CentreLimits.nationRecords { cut.includesPersons = true }
             let before = heldRecords
-            let found = cards.isEmpty ? [] : try opened(valid(cards, kind: kind, newest: isSearch))
+            let found = own.isEmpty ? [] : try opened(valid(own, kind: kind, newest: isSearch, isWhole: isWhole))
             if isSearch, heldRecords == before { memory.records[subject, default: [:]][kind] = found }
             return found
         }
     }
 
-    /// Returns the anchors of the first cards of the person to whom a subject belongs, by kind.
-    private func cards(about subject: SubjectNumber, isSought: Bool) throws -> [String: [Int64]] {
-        if let known = heldCards[subject] { return known }
+    /// Returns the cards of the person to whom a subject belongs. Once all are read, later lookups use them, too.
+    private func cards(about subject: SubjectNumber, isSought: Bool) throws -> CardsOfPerson {
+        if let known = heldCards[subject], !(known.isCut && uncut.includesPersons) { return known }
         let members = try apply.persons().members(of: subject)
-        var cards: [String: [Int64]] = [:]
+        var person = CardsOfPerson()
         for member in members {
-            for card in try isSought ? apply.kindsOfRecords(ofSought: member) : apply.kindsOfRecords(of: member) {
-                cards[card.kind, default: []].append(card.anchor)
-            }
+            let found: (cards: [LinkedCards.Card], isCut: Bool) =
+                try isSought ? (apply.kindsOfRecords(ofSought: member), false) : links(of: member)
+            if found.isCut { person.isCut = true }
+            for card in found.cards { person.anchors[card.kind, default: []].append(card.anchor) }
         }
-        if members.count > 1 { cards = cards.mapValues { Set($0).sorted() } }
-        heldCards[subject] = cards
-        return cards
+        if members.count > 1 { person.anchors = person.anchors.mapValues { Set($0).sorted() } }
+        heldCards[subject] = person
+        return person
     }
 
     func accounts(type: String, of record: NationRecord, slot: UInt16) -> [NationAccount] {
@@ -233,8 +259,9 @@ final class NationalRecordView: NationView {
     /// - Parameters:
     ///   - anchors: ascending.
     ///   - newest: true to keep the newest records if there are too many, false to keep the first.
-    private func valid(_ anchors: [Int64], kind: String, newest: Bool = false) throws -> [ValidRecord] {
-        let limit = CentreLimits.nationRecords
+    ///   - isWhole: true to keep all records.
+    private func valid(_ anchors: [Int64], kind: String, newest: Bool = false, isWhole: Bool) throws -> [ValidRecord] {
+        let limit = isWhole ? anchors.count : CentreLimits.nationRecords
         var wanted: [ValidRecord] = []
         var (author, taken): (AuthorNumber?, Int) = (nil, 0)
         // The records of one log get their numbers in its order, so a large case costs only its first ones.

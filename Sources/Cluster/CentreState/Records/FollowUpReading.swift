@@ -188,7 +188,7 @@ final class LinkedCards {
 
     private let statements: CentreStatements
     private var known: [SubjectNumber: [Card]] = [:]
-    /// Longer lists, which the rules about wanted persons have read.
+    /// Longer lists that rules have read.
     var sought: [SubjectNumber: [Card]] = [:]
 
     init(_ statements: CentreStatements) {
