@@ -139,7 +139,7 @@ extension TerritoryService {
     /// Returns the blocks in which corrections of a record have written destroyed persons of a list anew.
     private func rewrittenPersons(_ entries: [StoredEntry]) -> [RewrittenPersons.Block] {
         guard entries.count > 1 else { return [] }
-        let documents = entries.compactMap(document)
+        let documents = entries.compactMap { document($0) }
         guard let first = documents.first?.entry, let kind = catalogue.edition(on: first.edition).kind(first.kind)
         else { return [] }
         let destroyed = law.current.personal.closures(of: first.record).filter { $0.state == .destroyed }
