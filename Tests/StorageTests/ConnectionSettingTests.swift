@@ -30,7 +30,8 @@ struct ConnectionSettingTests {
         let scratch = try Scratch()
         let path = scratch.file("test.sqlite")
         try Data(repeating: 0xA5, count: 8192).write(to: URL(fileURLWithPath: path))
-        #expect(throws: StorageError.damaged(file: path, what: "file is not a database")) { try open(path) }
+        let error = #expect(throws: StorageError.self) { try open(path) }
+        #expect(error?.isPageDamage == true && error?.description.hasPrefix(path) == true)
     }
 
     @Test func openingCommitsOnceAndChangesNoValue() throws {

@@ -193,19 +193,21 @@ import Vault
         let key = [middle.high, middle.low].flatMap { word in
             (0..<8).map { UInt8(truncatingIfNeeded: word >> ($0 * 8)) }
         }
+        // The page gets a valid checksum, so only the block's own sum shows the change.
+        let file = try Connection(path: path)
         var changed = 0
-        for file in [path, path + "-wal"] where FileManager.default.fileExists(atPath: file) {
-            var bytes = try Data(contentsOf: URL(fileURLWithPath: file))
-            while let place = bytes.range(of: Data(key)) {
-                bytes[place.lowerBound] ^= 1
-                changed += 1
-            }
-            try bytes.write(to: URL(fileURLWithPath: file))
+        for (id, block) in try file.rows("SELECT id, bytes FROM blocks", read: { ($0.integer(0), $0.bytes(1)) }) {
+            guard let place = Data(block).range(of: Data(key)) else { continue }
+            var bytes = block
+            bytes[place.lowerBound] ^= 1
+            try file.statement("UPDATE blocks SET bytes = ? WHERE id = ?").run(bytes, id)
+            changed += 1
         }
+        try file.close()
         #expect(changed > 0)
         let damaged = try open(scratch)
         let error = #expect(throws: StorageError.self) { try damaged.known([middle]) }
-        #expect("\(try #require(error))".contains(/is not what was written.*\. No answer used this part/))
+        #expect("\(try #require(error))".contains("is not what was written. No answer used this part."))
         #expect(throws: StorageError.self, "the node learns of it also if a query found the damage") {
             try damaged.work()
         }

@@ -31,6 +31,9 @@ struct TerritoryBitFlipTests {
             }
         }
         try #require(tokens.count >= drafts.count)
+        try bench.store.close()
+        // The index takes the entries that the store had at its opening.
+        bench = try StoreBench(scratch)
         try Self.index(of: bench.store, scratch).close()
         try bench.store.close()
         rootOfRuns = try BitFlips.rootPage(of: "runs", in: scratch.file("index.sqlite"))

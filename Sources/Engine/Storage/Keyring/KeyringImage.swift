@@ -12,7 +12,16 @@ extension Keyring {
                 throw connection.failure(SQLITE_NOMEM)
             }
             defer { sqlite3_free(bytes) }
-            return Array(UnsafeBufferPointer(start: bytes, count: Int(count)))
+            // SQLite returns zeros for a page that it cannot read.
+            if let damage = file.damage { throw damage }
+            let pages = UnsafeMutableRawBufferPointer(start: bytes, count: Int(count))
+            // Pages from the write-ahead log have no checksum yet.
+            if let format = connection.filter?.format, format.hasChecksums {
+                for start in stride(from: 0, to: pages.count, by: format.size) {
+                    format.seal(.init(rebasing: pages[start..<start + format.size]), at: Int64(start))
+                }
+            }
+            return Array(pages)
         }
     }
 
