@@ -63,6 +63,25 @@ struct LargeRecordTests {
         #expect(work[2] <= 8 * 60)
     }
 
+    @Test func aRequestKeepsTheMergeOfALargeRecordToItself() throws {
+        almaty.register("WN-1", "R", fields(of: "WN-1"))
+        let opening = almaty.last
+        let field = try #require(almaty.kind("WN-1").field(path: "address_text")).number
+        for number in 1...10 {
+            let write = Write(field: field, place: 0, value: .text("Абая \(number)"))
+            almaty.amend(.correct, "WN-1", record: ("MVD", "R"), "R-\(number)", [write])
+        }
+        try fixture.send(almaty)
+        func read() throws -> RecordMemory? {
+            try fixture.store.records.record(at: opening.packed)?.documents.first?.memory
+        }
+        let cards = OpenedCards()
+        let (first, second, shared) = try (cards.use(read), cards.use(read), read())
+        let own = try #require(first)
+        #expect(own === second && own !== shared)
+        #expect(own.work.opened == 0)
+    }
+
     @Test(arguments: ["WN-1", "CR-2"], 0..<UInt64(2))
     func aVoterWithoutMemoryStoresTheSameRows(kind: String, seed: UInt64) throws {
         var dice = Dice(seed: seed)

@@ -84,13 +84,16 @@ struct CentreReading {
         if hasHolds { record.holds = try HoldRows(connection: connection).all(of: anchor) }
         var entries: [ListedEntry] = [(anchor, first ?? record.number, nil)]
         if isAmended { entries += try store.unread.notingDamage(in: anchor) { try amendments(of: anchor) } }
-        // The cache of a request can have plaintext whose key was destroyed since.
-        let memories = isAmended && OpenedCards.current == nil ? store.opening.memories : nil
+        // The cache of a request can have plaintext whose key was destroyed since, so it has memories of its own. They
+        // keep only merges, because the cache decides how long a decrypted document is valid.
+        let ofRequest = isAmended ? OpenedCards.current?.memories(in: store) : nil
+        let memories: RecordMemories? = isAmended ? ofRequest ?? store.opening.memories : nil
         let memory = memories?.memory(of: LogAddress(packed: anchor), documents: entries.count)
+        let decrypted = ofRequest == nil ? memory : nil
         record.documents.reserveCapacity(entries.count)
         try store.unread.notingDamage(in: anchor) {
             for (at, confirmed, row) in entries {
-                guard let read = try document(at, confirmed: confirmed, row: row, memory: memory) else { continue }
+                guard let read = try document(at, confirmed: confirmed, row: row, memory: decrypted) else { continue }
                 record.documents.append(read)
             }
         }

@@ -23,6 +23,7 @@ package final class OpenedCards: Sendable {
         var restrictions: PersonalRegister?
         var documents: [Int64: CentreDocument] = [:]
         var parties: [MergeKey: [PartyIdentity]] = [:]
+        let memories = RecordMemories()
     }
 
     /// Largest number of documents, and of merged records. Further ones are read each time.
@@ -56,6 +57,11 @@ package final class OpenedCards: Sendable {
         decrypted.add(1, ordering: .relaxed)
         access(under: restrictions) { if $0.documents.count < Self.limit { $0.documents[at] = document } }
         return document
+    }
+
+    /// Returns the request's own merges of large records. A description asks for the values of a notice a dozen times.
+    func memories(in store: CentreStore) -> RecordMemories {
+        access(under: store.lawInForce.current.personal) { $0.memories }
     }
 
     /// - Parameter record: a record of which nothing is hidden or destroyed.
