@@ -32,7 +32,8 @@ extension DocumentEntry {
 extension Array where Element: OpenedDocument {
     /// The requests of one record that no restoration has ended. They are held unless the record is cancelled.
     package var cancellationRequests: [Element] {
-        guard contains(where: \.entry.asksForCancellation) else { return [] }
+        // A key path of a generic element is interpreted at run time, which costs more than the test.
+        guard contains(where: { $0.entry.asksForCancellation }) else { return [] }
         let ended = Set(resolvingNames.flatMap { $0.entry.entries(markedAt: HeldCancellation.placeOfEnd) })
         return filter { $0.entry.asksForCancellation && !ended.contains($0.at) }
     }
