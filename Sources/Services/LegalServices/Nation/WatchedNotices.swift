@@ -92,8 +92,9 @@ struct WatchedNotices {
             }
             let isBusy = !pending.isEmpty && store.watch.isLoaded
             if pending.isEmpty { (pending, queued) = ([], []) }
-            // The pause leaves three quarters of the time to other work.
-            try? await Task.sleep(for: isBusy ? min(.seconds(1), (.now - started) * 3) : .milliseconds(200))
+            // The pause leaves three quarters of the time to other work, also if one large person keeps changing.
+            let pause: Duration = min(.seconds(1), (ContinuousClock.now - started) * 3)
+            try? await Task.sleep(for: isBusy ? pause : max(pause, .milliseconds(200)))
         }
     }
 }
