@@ -10,7 +10,7 @@ from operating.changes import Change, perform
 from operating.clients import PURPOSE
 from operating.cluster import PATIENCE, Fatal, Json, Result, Skip, until
 from operating.staff import Desk
-from operating.world import ACT, World
+from operating.world import ACT, CODES, World
 
 SETTINGS = {"article-prefix": "requires_article_prefix", "load-approval": "requires_load_approval"}
 # Roles that the named nodes may have after `esep centre member VERB`.
@@ -69,28 +69,38 @@ def enact(world: World, step: Json) -> None:
         editions = cluster.ask_leader("editions", 3)
         return any(edition["from"] == day for edition in editions) if editions else None
 
-    words = ("catalogue", "enact", folder, *ACT)
+    words = ("catalogue", "enact", folder, "--from", day, *ACT)
     change = Change("catalogue enact", words, is_in_effect, "supervisor", is_guarded=True)
     if perform(world, step, change).status == 0:
         world.editions.add(day)
 
 
-def appoint(world: World, desk: Desk, role: str, serial: int) -> None:
+def appoint(world: World, desk: Desk, role: str, serial: int, code: str = "") -> None:
     login = f"{role}-{serial}"
     officer = {"login": login, "name": login, "post": role, "body": "test", "role": role}
+    officer |= {"territory": code} if code else {}
     request = ORDER | officer | {"verb": "add", "iin": invented.person(14_000 + serial)["iin"]}
-    status, response = world.cluster.required_leader().request("officers", request)
-    if not 200 <= status < 300:
+    status, response = 0, None
+
+    def is_decided() -> bool:
+        nonlocal status, response
+        status, response = world.cluster.required_leader().request("officers", request)
+        return not (status == 503 and response["definite"])
+
+    until(is_decided)
+    if 200 <= status < 300:
+        desk.officers.append(response)
+    elif code not in world.retired:
         raise Fatal("status: an officer cannot be added during setup", response)
-    desk.officers.append(response)
 
 
 def appoint_officers(world: World) -> None:
     """Ends setup. The operators come last, because all further accounts need the approval of two."""
     cluster, staff = world.cluster, world.staff
-    posts = [(desk, "supervisor") for desk in (*staff.desks["supervisor"], *[staff.readers] * 4)]
-    for serial, (desk, role) in enumerate(posts + [(desk, "operator") for desk in staff.desks["operator"]]):
-        appoint(world, desk, role, serial)
+    posts = [(staff.readers[code], "supervisor", code) for code in (*CODES, "", "")]
+    posts += [(desk, role, "") for role in ("supervisor", "operator") for desk in staff.desks[role]]
+    for serial, (desk, role, code) in enumerate(posts):
+        appoint(world, desk, role, serial, code)
     if not until(lambda: (present := cluster.ask_leader("config")) and not present.get("in_setup")):
         raise Fatal("approval: setup does not end", cluster.ask_leader("check"))
     if cluster.required_leader().call("persons/find", {"iin": invented.person(0)["iin"]} | PURPOSE):

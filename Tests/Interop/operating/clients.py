@@ -5,12 +5,13 @@ import dataclasses
 import json
 import random
 import threading
+import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
 import invented
 from nodes import TODAY
-from operating.cluster import Cluster, Json, Node
+from operating.cluster import Cluster, Json, Node, pause_after
 from operating.staff import Staff
 
 PURPOSE = {"basis": "case 1", "purpose": "a check"}
@@ -30,6 +31,8 @@ class Clients:
         self.cluster, self.staff = cluster, staff
         self.example = json.loads(cluster.must("catalogue", "show", "WN-1", "--example"))
         self.cards: dict[str, Card] = {}
+        # Refusals that the log of commands already has.
+        self.refusals: set[str] = set()
         self.is_over, self.submitting = threading.Event(), threading.Lock()
 
     @contextlib.contextmanager
@@ -45,8 +48,10 @@ class Clients:
                 thread.join()
 
     def repeat(self, job: Callable[[], None]) -> None:
+        begun = time.monotonic()
         try:
-            while not self.is_over.wait(0.5):
+            while not self.is_over.wait(2 * pause_after(begun)):
+                begun = time.monotonic()
                 job()
         except Exception as error:
             self.cluster.fail("crash: a client ends", repr(error))
@@ -86,7 +91,18 @@ class Clients:
                     card.is_acknowledged = False
 
     def read(self, node: Node, path: str, body: Json | None = None) -> Any:
-        return node.call(path, body, self.staff.readers.session(node))
+        desk = self.staff.readers[node.code]
+        session = desk.session(node)
+        status, response = node.request(path, body, session)
+        if status == 200:
+            return response
+        if session and node.code and status in (401, 403):
+            # A session that began offline has no rights at the centre.
+            desk.sign_out(node)
+        if (refusal := f"{node.name} refuses {path}: {status} {response}") not in self.refusals:
+            self.refusals.add(refusal)
+            self.cluster.note(refusal)
+        return None
 
     def read_numbers(self, node: Node, limit: int = 12) -> Any:
         page = self.read(node, f"records?kind=WN-1&newest=true&limit={limit}")

@@ -43,11 +43,18 @@ class Skip(Exception):
     """The step does not apply to the present cluster."""
 
 
+def pause_after(begun: float) -> float:
+    """Returns a longer pause after a slow attempt, so that polling does not starve the nodes of a busy machine."""
+    return min(0.25 + time.monotonic() - begun, 5)
+
+
 def until(test: Callable[[], Found], seconds: float = PATIENCE) -> Found:
     """Returns the first true result, or the last one."""
-    end = time.monotonic() + seconds
+    begun = time.monotonic()
+    end = begun + seconds
     while not (found := test()) and time.monotonic() < end:
-        time.sleep(0.25)
+        time.sleep(pause_after(begun))
+        begun = time.monotonic()
     return found
 
 

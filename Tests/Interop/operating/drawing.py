@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterator
 
 from operating.centre import SETTINGS
 from operating.cluster import Fatal, Json
-from operating.execution import CODES, DISASTERS
-from operating.world import World
+from operating.execution import DISASTERS
+from operating.world import CODES, World
 
 Choice = tuple[str, float, Callable[[], Json]]
 CONCURRENT = ("member", "transfer", "rekey", "config", "enact", "import_bundle")

@@ -5,13 +5,14 @@ import json
 import threading
 import time
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from pathlib import Path
 
 from operating import centre, disasters, health, processes, territories
 from operating.cluster import Fatal, Json, Node, Skip, until
-from operating.world import World
+from operating.world import CODES, World
 
-CODES = ("KZ-75", "KZ-39", "KZ-10", "KZ-11", "KZ-15", "KZ-19", "KZ-23", "KZ-27")
 STEPS: dict[str, Callable[[World, Json], object]] = {
     step.__name__: step for step in (
         processes.start, processes.stop, processes.kill, processes.address, processes.renew, processes.join,
@@ -32,14 +33,15 @@ def set_up(world: World) -> None:
     cluster.must("node", "init", "--role", "centre", "--name", "c1", "--listen", first.listen, "--data", first.data)
     cluster.start(first)
     cluster.required_leader()
+    joins = [{"node": "c2"}, {"node": "c3"}, {"node": "t1", "code": CODES[0]}, {"node": "t2", "code": CODES[1]}]
     try:
-        for name in "c2", "c3":
-            processes.join(world, {"node": name, "at": "c1"})
-        cluster.must("centre", "member", "promote", "c2", "c3", "--data", first.data)
-        for name, code in zip(("t1", "t2"), CODES):
-            processes.join(world, {"node": name, "code": code, "at": "c1"})
+        with ThreadPoolExecutor() as operators:
+            list(operators.map(partial(processes.join, world), [step | {"at": "c1"} for step in joins]))
     except Skip as skip:
         raise Fatal("status: a node cannot join a new cluster", "see the last commands") from skip
+    # The steps of a seed must not depend on the order in which the joins ended.
+    cluster.nodes = dict(sorted(cluster.nodes.items()))
+    cluster.must("centre", "member", "promote", "c2", "c3", "--data", first.data)
     Path(cluster.path("backup.pub")).write_text(cluster.must("backup", "key", "--to", cluster.path("backup.key")))
     health.heal(world)
     # Without a confirmed card, the oracles about cards would pass in vain.

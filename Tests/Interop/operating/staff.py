@@ -1,5 +1,6 @@
 """The officers who work after setup, and their sessions."""
 
+import collections
 import threading
 import time
 
@@ -25,6 +26,9 @@ class Desk:
 
     def stored(self, node: Node) -> str:
         return self.sessions.get(self.place(node), "")
+
+    def sign_out(self, node: Node) -> None:
+        self.sessions.pop(self.place(node), None)
 
     @staticmethod
     def place(node: Node) -> str:
@@ -54,11 +58,12 @@ class Desk:
 
 
 class Staff:
-    """Two desks for each role that needs approvals, and one for the clients' reads. All are empty during setup."""
+    """Two desks for each role that needs approvals, and desks for the clients' reads. All are empty during setup."""
 
     def __init__(self) -> None:
         self.desks = {"operator": (Desk(), Desk()), "supervisor": (Desk(), Desk())}
-        self.readers = Desk()
+        # By the code of the territory, because a territory's node signs in only its own officers.
+        self.readers: dict[str, Desk] = collections.defaultdict(Desk)
 
     @property
     def is_in_setup(self) -> bool:

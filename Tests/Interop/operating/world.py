@@ -7,6 +7,7 @@ from operating.cluster import Cluster
 from operating.staff import Staff
 
 ACT = ("--act", "1", "--basis", "order 1")
+CODES = ("KZ-75", "KZ-39", "KZ-10", "KZ-11", "KZ-15", "KZ-19", "KZ-23", "KZ-27")
 FORCE = ("--force-unsafe", "I know that the centre may stop and entries may be lost")
 
 
