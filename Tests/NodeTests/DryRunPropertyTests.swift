@@ -59,6 +59,12 @@ struct DryRunPropertyTests {
             ("verb", texts("block", "hold", "unblock", "release")), ("ground", texts("94-V/24/1/4", "94-V/24", nil)),
             ("iin", texts("850707100017", "850707100017", "1", nil)), ("matter", [.null, .integer(1), .integer(9)]),
         ]
+        let hold: Choices = [
+            ("verb", texts("hold", "hold", "release", "block")), ("ground", texts("510/9/3", "510/9/3", "510", nil)),
+            ("records", lists([held], [held], [], ["2001/00000009"])),
+            ("until", texts(today.adding(days: 30).text, today.adding(days: -1).text, nil)),
+            ("matter", [.null, .null, .integer(1), .integer(9)]),
+        ]
         let members: Choices = [
             ("verb", texts("add", "remove", "demote")),
             ("nodes", lists(["centre-2"], ["centre-2"], [nodes.service.identity.name], ["none"], [])),
@@ -67,7 +73,8 @@ struct DryRunPropertyTests {
         return [
             (.confirmHeld, confirmation), (.transferRecords, transfer + act), (.changeBody, office + act),
             (.changeConfig, settings + act), (.connectResource, connection + act),
-            (.changePersonal, restriction + act), (.changeMembers, members), (.transferLead, leader),
+            (.holdPersonal, hold + act), (.changePersonal, restriction + act), (.changeMembers, members),
+            (.transferLead, leader),
             (.drainCentre, []),
         ]
     }
