@@ -2,7 +2,7 @@
 
 import datetime
 import json
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 from itertools import count, islice
 from typing import Any
@@ -15,6 +15,12 @@ GOAL = 15
 BATCH = 10
 # The first request of its kind also pays for statements and caches.
 READS = 3
+# Refusals of a proceeding's step that cannot follow itself, or that only the centre can take.
+STEP_REFUSALS = {"P001", "P003"}
+# Changes to an example without which a card of this kind may not refer to it. None removes a field.
+PARENT_CHANGES: dict[str, dict[str, Any]] = {
+    "CR-4": {"decision": "TERM-R", "ground_article": "35", "per_person": None},
+}
 
 Card = dict[str, Any]
 # Builds an aggregate of a size. Returns processor milliseconds by the name of the result's row.
@@ -40,11 +46,21 @@ class Aggregates:
             kind for kind, card in self.examples.items()
             if any(name.endswith("case_no") for name in card) or self.references(kind)]
 
+    def can_repeat(self, kind: str) -> bool:
+        """Returns false for a step that a territory cannot take twice in one proceeding."""
+        case = self.b.unique("case")
+        parents: dict[str, str] = {}
+        results = self.submit([self.card(kind, case, next(self.persons), parents) for _ in range(2)])
+        return STEP_REFUSALS.isdisjoint(one["code"] for result in results for one in result.get("problems", []))
+
+    def submit(self, cards: Iterable[Card]) -> list[Any]:
+        return self.b.stream(self.b.territory, "".join(json.dumps(card) + "\n" for card in cards))
+
     def card(self, kind: str, case: str, person: Card, parents: dict[str, str]) -> Card:
         """Returns a new card. `parents` has the case's cards by kind. Missing ones are registered and added to it."""
         example, document = self.examples[kind], self.b.unique("aggregate")
         card = {name: value for name, value in example.items() if name not in ("lat", "lon")} | ALMATY
-        card |= {name: document for name in ("doc_id", "registration_no") if name in card}
+        card |= {name: document for name in ("doc_id", "registration_no", "asset_no") if name in card}
         card |= {name: case for name in card if name.endswith("case_no")}
         for name, value in example.items():
             if name == "person":
@@ -53,20 +69,24 @@ class Aggregates:
                 card[name] = [{field: person.get(field, old) for field, old in value[0].items()}]
         for name, other in self.references(kind).items():
             if other not in parents:
-                parent = self.card(other, case, person, parents)
-                self.b.register(parent)
+                parent = self.card(other, case, person, parents) | PARENT_CHANGES.get(kind, {})
+                self.b.register({field: value for field, value in parent.items() if value is not None})
                 parents[other] = f"{parent['sender_subject']}/{parent['doc_id']}"
             card[name] = parents[other]
         return card
 
+    def wait_for_delivery(self) -> None:
+        poll(lambda: self.b.send(self.b.territory, "showStatus")["log"]["backlog"] == 0, 0.002)
+
     def cost(self, size: int, send_batch: Callable[[], None]) -> float:
         """Returns the centre's time for `size` documents, including the work that they leave behind."""
         b = self.b
+        self.wait_for_delivery()
         b.settle()
         before = b.clock(b.centre)
         for _ in range(size // BATCH):
             send_batch()
-            poll(lambda: b.send(b.territory, "showStatus")["log"]["backlog"] == 0, 0.002)
+            self.wait_for_delivery()
         b.settle()
         return b.clock(b.centre) - before
 
@@ -74,8 +94,7 @@ class Aggregates:
         remaining = iter(list(islice(cards, size)))
 
         def send_batch() -> None:
-            lines = "".join(json.dumps(card) + "\n" for card in islice(remaining, BATCH))
-            results = self.b.stream(self.b.territory, lines)
+            results = self.submit(islice(remaining, BATCH))
             if sum(bool(result.get("number")) for result in results if "line" in result) != BATCH:
                 raise Failure(f"a card was refused: {json.dumps(results, ensure_ascii=False)[:600]}")
 
@@ -99,7 +118,10 @@ class Aggregates:
         return {"": self.cost(size, send_batch), ", history": min(read_history() for _ in range(READS))}
 
     def case(self, kinds: list[str], size: int) -> dict[str, float]:
-        """Gives each new person one card of each kind."""
+        """Gives each new person one card of each kind. Returns no row if none of the kinds can be repeated."""
+        kinds = [kind for kind in kinds if self.can_repeat(kind)]
+        if not kinds:
+            return {}
         case = self.b.unique("case")
         parents: dict[str, str] = {}
         cards = (self.card(kind, case, person, parents) for person in self.persons for kind in kinds)
@@ -139,6 +161,8 @@ def run(b: Bench, size: int, match: str) -> bool:
         except Failure as error:
             failures.append(f"{name}: {error}")
             continue
+        if not small:
+            print(f"{name:40} a territory cannot repeat this step")
         for row in small:
             ratio = large[row] / small[row]
             print(f"{name + row:40} {small[row]:9.1f} {large[row]:9.1f} {ratio:6.1f}", flush=True)
