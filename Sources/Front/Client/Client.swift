@@ -31,9 +31,9 @@ package enum NodePlace: Sendable {
         return url.hasSuffix("/") ? String(url.dropLast()) : url
     }
 
-    /// Time limit for a connection. A socket on this machine accepts at once, or no node is running.
+    /// Time limit for a connection. A socket without a node refuses at once, so only a busy machine needs this long.
     fileprivate var connectSeconds: Int64 {
-        if case .directory = self { 1 } else { 5 }
+        if case .directory = self { 10 } else { 5 }
     }
 }
 
