@@ -99,7 +99,7 @@ class Clients:
         if session and node.code and status in (401, 403):
             # A session that began offline has no rights at the centre.
             desk.sign_out(node)
-        if (refusal := f"{node.name} refuses {path}: {status} {response}") not in self.refusals:
+        if (refusal := f"{node.name} refuses {path}: {status} {(response or {}).get('detail')}") not in self.refusals:
             self.refusals.add(refusal)
             self.cluster.note(refusal)
         return None

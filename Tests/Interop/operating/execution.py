@@ -34,11 +34,15 @@ def set_up(world: World) -> None:
     cluster.start(first)
     cluster.required_leader()
     joins = [{"node": "c2"}, {"node": "c3"}, {"node": "t1", "code": CODES[0]}, {"node": "t2", "code": CODES[1]}]
-    try:
-        with ThreadPoolExecutor() as operators:
-            list(operators.map(partial(processes.join, world), [step | {"at": "c1"} for step in joins]))
-    except Skip as skip:
-        raise Fatal("status: a node cannot join a new cluster", "see the last commands") from skip
+
+    def has_joined(step: Json) -> bool:
+        with contextlib.suppress(Skip):
+            processes.join(world, step | {"at": "c1"})
+        return step["node"] in cluster.nodes
+
+    with ThreadPoolExecutor() as operators:
+        if not all(operators.map(lambda step: until(partial(has_joined, step)), joins)):
+            raise Fatal("status: a node cannot join a new cluster", "see the last commands")
     # The steps of a seed must not depend on the order in which the joins ended.
     cluster.nodes = dict(sorted(cluster.nodes.items()))
     cluster.must("centre", "member", "promote", "c2", "c3", "--data", first.data)
