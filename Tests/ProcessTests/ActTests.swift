@@ -87,7 +87,11 @@ extension ProcessTests {
             try untilTrue("the territory hears of the edition") {
                 try seat.json(["catalogue", "editions"]).list.last?["act"].text == "5-q"
             }
-            let again = try cluster.centre.run(enact)
+            _ = try cluster.centre.done(enact)
+            #expect(try cluster.centre.json(["catalogue", "editions"]).list.count == 2, "a repeat changes nothing")
+            let again = try cluster.centre.run([
+                "catalogue", "enact", folder.path, "--act", "6-q", "--basis", "Law 510",
+            ])
             #expect(again.status == 1 && again.errors.contains("already"), "two editions from one date: \(again)")
 
             seat.kill()

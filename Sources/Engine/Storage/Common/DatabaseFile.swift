@@ -461,6 +461,12 @@ func inTransaction<Result>(_ connection: Connection, _ body: (Connection) throws
     try connection.statement("BEGIN IMMEDIATE").run()
     defer { connection.endLeftReads() }
     connection.metDamage = nil
+    // SQLite ends the transaction at a damaged page, and would then commit each later statement by itself.
+    sqlite3_commit_hook(
+        connection.handle,
+        { $0.flatMap { Unmanaged<Connection>.fromOpaque($0).takeUnretainedValue().metDamage } == nil ? 0 : 1 },
+        Unmanaged.passUnretained(connection).toOpaque())
+    defer { sqlite3_commit_hook(connection.handle, nil, nil) }
     do {
         let result = try body(connection)
         if let damage = connection.metDamage { throw damage }
