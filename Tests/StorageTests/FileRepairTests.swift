@@ -94,6 +94,26 @@ struct FileRepairTests {
         #expect(copy == rows)
     }
 
+    @Test func readingAKeyringKeepsItsDamagedLog() throws {
+        let log = keyringPath + "-wal"
+        _ = try fill()
+        let ring = try keyring()
+        for number: UInt32 in 5...7 { try ring.plant(author: number, seed: ring.drawSecret()) }
+        let (file, frames) = (try content(keyringPath), try content(log))
+        try ring.close()
+        try file.write(to: URL(fileURLWithPath: keyringPath))
+        try frames.write(to: URL(fileURLWithPath: log))
+        try flip(200, in: log)
+        let before = try content(log)
+        // The keyring is released without `close`.
+        _ = try Keyring(
+            path: keyringPath, slot: scratch.file("epoch.slot"), owner: Fixture.owner, secret: [1], isReadOnly: true,
+            draw: { Self.draw($0) })
+        #expect(try repair().salvage().damage != nil)
+        #expect(throws: StorageError.self) { try keyring() }
+        #expect(try content(log) == before)
+    }
+
     // MARK: Index
 
     /// Closes an index in which token 1 finds the number 5.

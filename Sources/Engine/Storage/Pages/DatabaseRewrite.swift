@@ -42,6 +42,7 @@ package enum DatabaseRewrite {
     private static let oldSuffix = ".replaced"
 
     private static func copy(_ path: String, to new: String) throws(StorageError) {
+        try LeftWAL.check(database: path)
         let old = try Connection(path, flags: SQLITE_OPEN_READWRITE | SQLITE_OPEN_URI)
         defer { try? old.close() }
         // With `secure_delete`, SQLite also writes free pages, so each one has a checksum.

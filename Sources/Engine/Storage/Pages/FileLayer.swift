@@ -151,6 +151,11 @@ package enum FileLayer {
         }
         let reading = flags & ~(SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE) | SQLITE_OPEN_READONLY
         let code = systems.unlocked.pointee.xOpen(systems.unlocked, name, file, reading, given)
+        // SQLite deletes a log without valid frames by its name, which denotes the original once the copy is released.
+        var persists: Int32 = 1
+        if code == SQLITE_OK {
+            _ = file?.pointee.pMethods?.pointee.xFileControl(file, SQLITE_FCNTL_PERSIST_WAL, &persists)
+        }
         // SQLite may write: all changes go to the log's copy.
         given?.pointee = flags
         return code
