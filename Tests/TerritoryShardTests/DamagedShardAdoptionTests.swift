@@ -53,6 +53,25 @@ struct DamagedShardAdoptionTests {
         #expect(rescued.count == 41)
     }
 
+    /// The offsets lie in the header of the log, and in the checksum and the page of its first frame.
+    @Test(arguments: [17, 50, 200]) func theFramesBehindAFlippedBitOfTheLogAreRescued(offset: Int) throws {
+        var bench = try StoreBench(old)
+        _ = try bench.run([.started(nonceSalt: 77, software: "1")])
+        for number in 40..<45 { _ = try bench.submit([Fixture.draft(number, sealedBytes: 600)]) }
+        let whole = try bench.store.readLog(from: 1, maximumBytes: .max)
+        let (fileURL, logURL) = (URL(fileURLWithPath: path), URL(fileURLWithPath: path + "-wal"))
+        let file = try Data(contentsOf: fileURL)
+        var frames = try Data(contentsOf: logURL)
+        try bench.store.close()
+        frames[offset] ^= 1
+        try file.write(to: fileURL)
+        try frames.write(to: logURL)
+        #expect(try adopt().lost.isEmpty)
+        let rescued = try heir.aside.all(after: 0, limit: 100)
+        #expect(rescued.map(\.bytes) == whole && rescued.count > log.count + 5)
+        #expect(rescued.suffix(5).allSatisfy { $0.salt == 77 })
+    }
+
     @Test func theCardsOfADamagedLeafAreNamedAndAllOthersRescued() throws {
         let place = try Data(contentsOf: URL(fileURLWithPath: path)).range(of: Data(log[20]))
         try flipBit(at: try #require(place).lowerBound)

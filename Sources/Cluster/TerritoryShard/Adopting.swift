@@ -86,7 +86,12 @@ extension TerritoryStore {
                 log.chain.extend([0])
                 hasTrueDigests = false
             } else {
-                let stored = try other.read { store throws(StorageError) -> UInt64? in try store.salt(of: first) }
+                let lastStart = log.lastStart
+                let stored = try other.read { store throws(StorageError) -> UInt64? in
+                    // The table lacks the salt of a start that SQLite has dropped with a damaged write-ahead log.
+                    if author == store.seat.author, lastStart > store.recovered.last { return nil }
+                    return try store.salt(of: first)
+                }
                 log.salt = stored ?? log.salt
                 let read = try other.read { store throws(StorageError) -> [Serial?]? in
                     try store.confirmedNumbers(from: first, count: entries.count)
@@ -116,7 +121,9 @@ extension TerritoryStore {
                 let previous = log.end
                 log.chain.extend(bytes)
                 let at = LogAddress(author: log.author, index: log.chain.index)
-                if case .control(.started(let drawn, _))? = (try? EntryCodec.decode(bytes))?.body { log.salt = drawn }
+                if case .control(.started(let drawn, _))? = (try? EntryCodec.decode(bytes))?.body {
+                    (log.salt, log.lastStart) = (drawn, at.index)
+                }
                 if log.isCommon {
                     held.bind(at.packed)
                     log.isCommon = try held.next() && held.bytes(0) == bytes
@@ -185,6 +192,8 @@ private struct AdoptedLog {
     var chain = LogChain(index: 0, digest: Digest.of([]))
     /// Salt of the nonces in the next entry.
     var salt: UInt64 = 0
+    /// Last entry so far that has set the salt.
+    var lastStart: EntryIndex = 0
     var isCommon = true
     var run = QuarantineRun()
 

@@ -9,6 +9,8 @@ package struct AdoptReport: Hashable, Sendable {
     package var lost: [String] = []
     /// Provisional numbers of the lost cards, as far as the numbers can be read.
     package var lostCards: [String] = []
+    /// True if the lost parts can include unsent cards.
+    package var hasLostEntries = false
 
     package init(author: UInt32, last: UInt64, entries: UInt64) {
         self.author = author

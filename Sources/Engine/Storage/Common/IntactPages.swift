@@ -11,8 +11,6 @@ import Musl
 package final class IntactPages {
     private static let pageBytes = 4096
     private static let format = PageFormat(size: pageBytes, hasChecksums: true)
-    private static let logHeaderBytes = 32
-    private static let frameHeaderBytes = 24
 
     private let file: Int32
     private let log: Int32
@@ -20,7 +18,7 @@ package final class IntactPages {
     private var places: [UInt32: (descriptor: Int32, offset: Int)] = [:]
     /// Pages whose newest version is damaged.
     private var damaged: Set<UInt32> = []
-    /// True if SQLite would drop committed transactions of the log.
+    /// True if SQLite would drop committed frames of the log.
     private var hasDamagedLog = false
 
     /// Reads the whole file once. Its pages must have 4 KiB.
@@ -31,11 +29,11 @@ package final class IntactPages {
         self.file = file
         log = open(path + "-wal", O_RDONLY | O_CLOEXEC)
         for place in 0..<Int(length) / Self.pageBytes {
-            note(UInt32(place + 1), in: file, at: place * Self.pageBytes)
+            let (number, offset) = (UInt32(place + 1), place * Self.pageBytes)
+            note(number, in: file, at: offset, isIntact: Self.sealedPage(number, in: file, at: offset) != nil)
         }
-        guard log >= 0 else { return }
+        guard log >= 0, !places.isEmpty else { return }
         readLog(of: Int(logLength))
-        hasDamagedLog = (try? LeftWAL.check(database: path)) == nil
     }
 
     deinit {
@@ -56,43 +54,63 @@ package final class IntactPages {
     }
 
     /// Notes the committed frames (https://sqlite.org/fileformat.html, "The Write-Ahead Log"). Unlike SQLite, it
-    /// continues after a damaged frame.
+    /// continues after a damaged frame. A page in the log has only the checksum of its frame.
     private func readLog(of length: Int) {
-        guard let salts = Self.bytes(8, in: log, at: 16) else { return }
-        let frameBytes = Self.frameHeaderBytes + Self.pageBytes
-        var uncommitted: [(number: UInt32, offset: Int)] = []
-        for offset in stride(from: Self.logHeaderBytes, through: length - frameBytes, by: frameBytes) {
-            guard let header = Self.bytes(16, in: log, at: offset) else { continue }
-            // Frames of an earlier use of the log have other salts. One different bit is damage.
-            let difference: Int = zip(header[8...], salts).reduce(0) { $0 + ($1.0 ^ $1.1).nonzeroBitCount }
-            guard difference <= 1 else { continue }
-            uncommitted.append((bigEndianNumber(header[..<4]), offset + Self.frameHeaderBytes))
-            guard bigEndianNumber(header[4..<8]) > 0 else { continue }
-            for (number, offset) in uncommitted { note(number, in: log, at: offset) }
-            uncommitted = []
+        guard let header = Self.bytes(WALFormat.headerLength, in: log, at: 0) else { return }
+        let salt = header.withUnsafeBytes { $0.loadUnaligned(fromByteOffset: 16, as: UInt64.self) }
+        // The damage can lie in the summed bytes or in the stored checksum, so a frame may continue either sum.
+        var (computed, stored) = header.withUnsafeBytes { bytes in
+            (WALFormat.Checksum().adding(bytes[..<24]), WALFormat.Checksum(storedIn: bytes, at: 24))
+        }
+        var isReadBySQLite = computed == stored
+        let frameBytes = WALFormat.frameHeaderLength + Self.pageBytes
+        var uncommitted: [(number: UInt32, offset: Int, isIntact: Bool)] = []
+        for offset in stride(from: WALFormat.headerLength, through: length - frameBytes, by: frameBytes) {
+            guard let content = Self.bytes(frameBytes, in: log, at: offset) else {
+                hasDamagedLog = true
+                continue
+            }
+            content.withUnsafeBytes { (bytes: UnsafeRawBufferPointer) -> Void in
+                let frame = WALFormat.Frame(bytes: bytes)
+                let sum = frame.checksum(after: stored)
+                let isIntact = sum == frame.stored || frame.checksum(after: computed) == frame.stored
+                (computed, stored) = (sum, frame.stored)
+                if sum != frame.stored || frame.salt != salt { isReadBySQLite = false }
+                // Frames of an earlier use of the log have other salts. One different bit is damage.
+                guard (frame.salt ^ salt).nonzeroBitCount <= 1 else { return }
+                uncommitted.append((frame.page, offset + WALFormat.frameHeaderLength, isIntact))
+                guard frame.isCommit else { return }
+                if !isReadBySQLite { hasDamagedLog = true }
+                for page in uncommitted { note(page.number, in: log, at: page.offset, isIntact: page.isIntact) }
+                uncommitted = []
+            }
         }
     }
 
-    private func note(_ number: UInt32, in descriptor: Int32, at offset: Int) {
-        if Self.content(of: number, in: descriptor, at: offset) == nil {
-            damaged.insert(number)
-        } else {
+    private func note(_ number: UInt32, in descriptor: Int32, at offset: Int, isIntact: Bool) {
+        if isIntact {
             damaged.remove(number)
             places[number] = (descriptor, offset)
+        } else {
+            damaged.insert(number)
         }
     }
 
+    /// Returns a page without its reserved bytes; nil if the page is damaged or the disk cannot read it.
     private func content(of number: UInt32) -> [UInt8]? {
-        places[number].flatMap { Self.content(of: number, in: $0.descriptor, at: $0.offset) }
+        guard let (descriptor, offset) = places[number] else { return nil }
+        let page =
+            descriptor == log
+            ? Self.bytes(Self.pageBytes, in: log, at: offset) : Self.sealedPage(number, in: file, at: offset)
+        return page.map { Array($0.dropLast(Int(PageFormat.reservedBytes))) }
     }
 
-    /// Returns a page without its checksum; nil if the page is damaged or the disk cannot read it.
-    private static func content(of number: UInt32, in descriptor: Int32, at offset: Int) -> [UInt8]? {
+    /// Returns a page of the database file if it matches its checksum.
+    private static func sealedPage(_ number: UInt32, in descriptor: Int32, at offset: Int) -> [UInt8]? {
         guard let page = bytes(pageBytes, in: descriptor, at: offset),
-            number > 0,
             page.withUnsafeBytes({ format.firstMismatch(in: $0, at: Int64(number - 1) * Int64(pageBytes)) }) == nil
         else { return nil }
-        return Array(page.dropLast(Int(PageFormat.reservedBytes)))
+        return page
     }
 
     private static func bytes(_ count: Int, in descriptor: Int32, at offset: Int) -> [UInt8]? {

@@ -61,11 +61,19 @@ struct Adoption {
         if !report.lostCards.isEmpty {
             Console.say("Have the senders resubmit these cards: \(report.lostCards.joined(separator: ", ")).")
         }
-        let what = "\(report.entries) entries of author \(report.author) are only in that copy"
+        if report.hasLostEntries {
+            Console.say(
+                """
+                No search or wanted check finds the cards of lost entries until a partner delivers them or their \
+                senders resubmit them. If no numbers are named, resubmit all cards since the last connection to the \
+                centre: resubmission is idempotent.
+                """)
+        }
+        let what = "\(report.entries) entries of author \(report.author) are in that copy and not yet in this directory"
         guard report.entries > 0 else { return Console.say("\(what): nothing to take over.") }
         Console.say(
             isTrial
                 ? "\(what). To take them over, leave out --dry-run."
-                : "\(what). Start this node to add them to its log.")
+                : "\(what). Start this node to add those that the centre lacks to its log.")
     }
 }

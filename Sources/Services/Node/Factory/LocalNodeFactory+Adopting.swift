@@ -181,6 +181,7 @@ extension AdoptReport {
         if adoption.lacksQuarantined { lost.append("any entries that waited to be moved into that log") }
         if adoption.lacksDecisions { lost.append("its copy of the centre's decisions, which the centre sends again") }
         lostCards = adoption.lostCards
+        hasLostEntries = !adoption.lost.isEmpty || adoption.lacksQuarantined
     }
 }
 
