@@ -20,7 +20,7 @@ package struct NodeDirectory: Sendable {
     package var keyring: String { path("keyring.sqlite") }
     package var index: String { path("index.sqlite") }
     /// Forms that officers have begun and not sent (see `FormFile`).
-    var forms: String { path("forms.sqlite") }
+    package var forms: String { path("forms.sqlite") }
     /// Times of recent restarts because of damage (see `RepairHistory`).
     var repairs: String { path("repairs") }
     package var epochSlot: String { path("epoch.slot") }

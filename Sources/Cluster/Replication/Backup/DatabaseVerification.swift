@@ -1,3 +1,4 @@
+import Consensus
 import Contract
 import Foundation
 package import NodeBase
@@ -14,7 +15,7 @@ package struct DatabaseVerification {
     }
 
     private var paths: [String] {
-        [directory.store, directory.index, directory.keyring].filter { SmallFile.exists($0) }
+        [directory.store, directory.index, directory.keyring, directory.forms].filter { SmallFile.exists($0) }
     }
 
     /// Checks all databases without changing them. Throws `.conflict` if the node runs.
@@ -37,14 +38,24 @@ package struct DatabaseVerification {
     }
 
     private func advice(for path: String) -> String {
+        if path == directory.forms { return "The node replaces this file by itself. Officers lose their unsent forms" }
         if path != directory.index, let remedy = DamageRemedy(ofTerritory: directory) { return remedy.text(for: path) }
         let command = "`esep node verify --repair --data \(directory.root.path.shellWord)`"
         switch path {
         case directory.index: return "\(command) deletes this file, and the next start makes it again"
+        case _ where hasOtherVoters: return "Start the node: it repairs this file from the other members"
         case directory.store:
             return "\(command) repairs it if only indexes are damaged. Otherwise restore the node from a backup"
         default: return "Restore the node from a backup"
         }
+    }
+
+    /// False if the Raft log cannot be read, because the repair needs it, too.
+    private var hasOtherVoters: Bool {
+        guard let configuration = try? NodeConfiguration.load(directory),
+            let log = try? StoredState(ofLogIn: directory, owner: configuration.owner)
+        else { return false }
+        return log.membership.voters.contains { $0 != ReplicaID(UInt64(configuration.author)) }
     }
 
     /// Repairs damaged indexes. Returns what was done to each damaged file. Throws if a table is damaged.
@@ -52,12 +63,15 @@ package struct DatabaseVerification {
         let lock = try NodeError.translated(DirectoryLock(directory: directory.root.path))
         defer { _ = lock }
         var done: [String] = []
-        for path in [directory.store, directory.index] where SmallFile.exists(path) {
+        for path in [directory.store, directory.index, directory.forms] where SmallFile.exists(path) {
             let findings = try NodeError.translated(DatabaseCheck(path).run())
             guard !findings.isEmpty else { continue }
             if path == directory.index {
                 try NodeError.translated(NodeIndex.remove(path: path))
                 done.append("index.sqlite was deleted. The next start makes it again.")
+            } else if path == directory.forms {
+                try NodeError.translated(SmallFile.remove([path + "-wal", path + "-shm", path]))
+                done.append("forms.sqlite was deleted. Officers lose their unsent forms.")
             } else {
                 try rebuildStore()
                 done.append("The indexes of store.sqlite were made again from its tables.")

@@ -117,6 +117,9 @@ package final class GroupLeadership: Sendable {
         }
         return NodeError(
             .noLeader, "The centre has no leader: \(missing.count).",
-            remedy: "Start \(missing.names). Nodes lost for good: `esep centre recover --help`.")
+            remedy: """
+                Start \(missing.names). If they run, this node is not connected to them: ask another member, or try \
+                again. Nodes lost for good: `esep centre recover --help`.
+                """)
     }
 }

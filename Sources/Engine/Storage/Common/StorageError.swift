@@ -68,11 +68,14 @@ extension StorageError: CustomStringConvertible {
             \(file): the disk failed to sync; the last write may or may not be stored. The node stops. \
             Check the disk, then start the node again: it continues from what the disk holds.
             """
+        case .damaged(let file, let what) where isPageDamage && file.hasSuffix(".sqlite"):
+            """
+            \(file): damaged: \(what). Nothing was changed. For the remedy, run `esep node verify` if the node is \
+            stopped, or else `esep node status`.
+            """
         case .damaged(let file, let what) where isPageDamage:
-            """
-            \(file): damaged: \(what). Nothing was changed. `esep node status` says how to restore the file, and at a \
-            stopped node `esep node verify` does.
-            """
+            // Temporary copies have other endings, and need no restoring.
+            "\(file): damaged: \(what). Nothing was changed. Check the disk, then try again."
         case .damaged(let file, let what):
             "\(file): damaged: \(what). Nothing was changed. Restore the file from a backup, or rebuild this node."
         case .deletedIndex(let file, let what):

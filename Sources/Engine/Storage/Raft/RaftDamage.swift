@@ -22,6 +22,11 @@ package struct RaftDamage: Hashable, Sendable {
     }
 }
 
+extension RaftStore {
+    /// Ranges of `mended` for a message, such as `33 to 36`.
+    package var mendedText: String { mended.map { "\($0.lowerBound) to \($0.upperBound)" }.joined(separator: ", ") }
+}
+
 extension RaftDamage: CustomStringConvertible {
     package var description: String {
         guard first <= last else { return "the Raft log after entry \(first.previous) is not what was written" }

@@ -122,7 +122,7 @@ final class CentreService: SignalledNode {
         if !parts.log.mended.isEmpty {
             logger.error(
                 "entries of the Raft log were damaged on the disk; they are applied, and the log was cut behind them",
-                metadata: ["entries": "\(parts.log.mended)"])
+                metadata: ["entries": "\(parts.log.mendedText)"])
         }
         if parts.log.hasDamagedHead {
             logger.error("a segment header of the Raft log was damaged on the disk; it was written again without loss")

@@ -131,7 +131,7 @@ struct CentreVerification {
             damage = damage ?? "\(error)"
         }
         if damage == nil, !raft.mended.isEmpty {
-            damage = "entries \(raft.mended) are damaged; they are applied already, and the next start removes them"
+            damage = "entries \(raft.mendedText) are damaged; they are applied already, and the next start removes them"
         }
         if damage == nil, raft.hasDamagedHead {
             damage = "a segment header is damaged; nothing is lost, and the next start writes it again"
