@@ -25,13 +25,14 @@ struct TerritoryCodesTests {
         #expect(try #require(far).sentence.contains("nearest") == false)
     }
 
-    @Test(arguments: ["kz-10", "KZ-1O", "", "A B", "Әскер", "centre", "Centre", "KZ", "-"])
+    @Test(arguments: ["kz-10", "KZ-1O", "", "A B", "Әскер", "centre", "Centre", "KZ", "-", "KZ-7S", "KZ-750", "kz57"])
     func noBodyIsAddedUnderAClosedReservedOrMalformedCode(code: String) {
         #expect(throws: NodeError.self) { try codes.spelling(ofNew: code) }
     }
 
     @Test func aLookAlikeNeverBecomesASecondBody() throws {
         #expect(try ["kz 79", "М1L", "NAVY"].map { try codes.spelling(ofNew: $0) } == ["KZ-79", "MIL", "NAVY"])
+        #expect(try codes.spelling(ofNew: "KZ-TR") == "KZ-TR")
         #expect(try codes.spelling(ofOpenOrClosed: "kz-10") == "KZ-10")
     }
 

@@ -20,6 +20,8 @@ extension ProcessTests {
             let dry = try cluster.centre.json(["record", "transfer", number, "--to", "KZ-10", "--dry-run"] + Self.act)
             #expect(dry.list.first?["after"].list.compactMap(\.text) == ["KZ-10", "KZ-75"])
             _ = try cluster.centre.done(["record", "transfer", number, "--to", "KZ-10"] + Self.act)
+            let repeated = try cluster.centre.done(["record", "transfer", number, "--to", "KZ-10"] + Self.act)
+            #expect(repeated.errors.contains("in effect already"), "\(repeated)")
             try untilTrue("the new holder has the record") { try taker.records(territory: "KZ-75").count == 1 }
 
             // Without a line the territory answers from its shard, with all personal data.

@@ -108,13 +108,14 @@ package struct RecordTransferRequest: PlainRequest, DescribedValue {
 }
 
 /// Element of the answer: the holders of one record.
-package struct RecordTransferAnswer: PlainAnswer, DescribedValue {
+package struct RecordTransferAnswer: PlainAnswer, DescribedValue, RepeatableAnswer {
     package static let schema = Schema("RecordTransfer", Self.self)
 
     package var number: String
     /// Territories that held the record before the transfer, and that hold it afterwards.
     package var before: [String]
     package var after: [String]
+    @OptionalMember package var isRepeat: Bool = false
 
     package init(number: String, before: [String], after: [String]) {
         self.number = number

@@ -165,6 +165,7 @@ struct RecordTransferCommand: NodeCommand {
             try RecordTransferAnswer.list(
                 JSONReader.read(try await $0.bytes(.transferRecords, body: request.bytes)))
         }
+        if answers.allSatisfy(\.isRepeat) { Console.complain(RecordTransferAnswer.repeatNotice) }
         guard !json else { return Console.say(.values(answers)) }
         var table = Table(.text("record"), .text("held by"), .text(dryRun ? "would be held by" : "held by now"))
         for one in answers {

@@ -28,7 +28,8 @@ struct TerritoryShow: NodeCommand {
             try await $0.list(.listTerritories, query: [("territory", code)])
         }
         guard !code.isEmpty, let first = nodes.max(by: { $0.flow < $1.flow }) else {
-            throw Failure("\(code) has no node.", remedy: "`esep territory list` shows the territories.")
+            throw Failure(
+                "\(code) has no node.", remedy: "`esep territory list` shows the territories that have a node.")
         }
         // Programs expect one object. They get the node that needs an operator first.
         if json { Console.say(first.json) } else { Console.say(nodes.map(Self.text).joined(separator: "\n\n")) }

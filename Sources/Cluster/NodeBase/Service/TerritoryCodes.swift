@@ -45,7 +45,7 @@ package struct TerritoryCodes {
         guard let act = closed[spelled] else { return spelled }
         throw NodeError(
             .refused, "\(spelled) was closed by \(act). Nothing was changed.",
-            remedy: "Give the code of a body that is open: `esep territory list`.", field: field)
+            remedy: "Give the code of a region or of another open body.", field: field)
     }
 
     /// Returns the code under which a body is added. A look-alike of a known code never becomes a second body.
@@ -54,10 +54,16 @@ package struct TerritoryCodes {
         let key = SenderRegister.key(of: code)
         let isTaken = (open.union(closed.keys) + Self.reserved).contains { SenderRegister.key(of: $0) == key }
         let isWellFormed = PeerName(cluster: [], role: .territory, place: code, name: "node").isWellFormed
-        guard isTaken || key.isEmpty || !isWellFormed else { return code }
+        guard isTaken || key.isEmpty || !isWellFormed || Self.resemblesRegion(code) else { return code }
         throw NodeError(
             .invalid, "\(code) is not a territory's code.",
             remedy: "Give ISO 3166-2 (KZ-75), or the code of an equated body in ASCII letters.", field: "territory")
+    }
+
+    /// True for `KZ`, a digit and at most two more characters. Such a code is mistyped unless the catalogue has it.
+    private static func resemblesRegion(_ code: String) -> Bool {
+        let plain = code.uppercased().filter { $0.isLetter || $0.isNumber }
+        return plain.hasPrefix("KZ") && plain.count <= 5 && plain.dropFirst(2).first?.isNumber == true
     }
 
     /// Codes of the whole country and of the centre. Filters accept them, and no body can have them.

@@ -242,13 +242,21 @@ package struct OfficeOperations {
             let releases = holders.holders.filter { !(kept + [request.to]).contains($0.territory) }.map(\.dot)
             var after = holders.territories.filter(kept.contains)
             if !after.contains(request.to) { after.append(request.to) }
-            outcomes.append(RecordTransferAnswer(number: number, before: holders.territories, after: after.sorted()))
+            var outcome = RecordTransferAnswer(number: number, before: holders.territories, after: after.sorted())
+            outcome.isRepeat = releases.isEmpty && holders.territories.contains(request.to)
+            outcomes.append(outcome)
+            guard !outcome.isRepeat else { continue }
             acts.append(
                 .control(
                     .transferred(RecordTransfer(record: stored.id, to: request.to, releases: releases, act: words))))
         }
         let persons = try NodeError.translated(store.subjects.identities(of: subjects))
         try AuditLogWords.requireNameless([words.number, words.basis], about: persons)
+        guard !acts.isEmpty else {
+            // A leader that was cut off can know holders that its successor has changed.
+            _ = try await self.acts.confirmedReadIndex()
+            return outcomes
+        }
         // Each transfer is applied by itself, so one refusal would leave the others done.
         try await requireApplicable(acts)
         if !request.isDryRun { try await commit(acts) }
@@ -288,7 +296,7 @@ package struct OfficeOperations {
     // MARK: Committing
 
     private func checked(_ act: ActRequest, _ caller: Caller) throws(NodeError) -> Decision.Act {
-        try act.requireJournalable()
+        try decisions.check(act)
         return Decision.Act(number: act.number, date: act.date, basis: act.basis, officer: caller.officer)
     }
 
@@ -322,7 +330,7 @@ package struct OfficeOperations {
             guard let closing = body.closingAct,
                 law.current.successions.successor(of: body.code) != body.successor
             else { continue }
-            // An act can be dated ahead; a decision cannot.
+            // A stored act can be dated ahead; a decision cannot.
             let date = min(closing.date, SystemClock.today)
             let act = ActRequest(number: closing.number, date: date, basis: "succession of \(body.code)")
             try await decisions.decide([.succession(closed: body.code, successor: body.successor)], act, officer)
@@ -359,7 +367,7 @@ package struct OfficeOperations {
         for body in closed {
             let officers = disabled.filter { $0.territory == body.code }
             guard let closing = body.closingAct, !officers.isEmpty else { continue }
-            // An act can be dated ahead; a decision cannot.
+            // A stored act can be dated ahead; a decision cannot.
             let date = min(closing.date, SystemClock.today)
             let act = ActRequest(number: closing.number, date: date, basis: "closing of \(body.code)")
             try await decisions.decide(

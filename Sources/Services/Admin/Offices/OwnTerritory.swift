@@ -54,5 +54,5 @@ package struct OwnTerritory {
 extension NodeError {
     fileprivate static let noOwnTerritory = NodeError(
         .wrongRole, "You belong to no territory, so there is none to show.",
-        remedy: "`esep territory list` shows all territories.")
+        remedy: "`esep territory list` shows the territories that have a node.")
 }
