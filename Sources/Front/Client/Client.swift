@@ -292,6 +292,8 @@ package struct Client: Sendable {
         _ target: String, _ operation: Contract.Operation, body: [UInt8]?
     ) async throws -> (body: [UInt8], fields: HTTPHeaders) {
         let (row, rule) = (operation.row, RetryRule(operation))
+        let notice = InterruptionNotice(rule)
+        defer { notice?.end() }
         guard let failover else {
             return try await explaining(isRead: rule == .read) {
                 try await send(target, row.method.rawValue, body: body)

@@ -24,6 +24,10 @@ struct CaughtUpChange {
             case .success(let answer): return answer
             case .failure(let delay): refusal = delay
             }
+            if request.isDryRun {
+                refusal.remedy += " Without --dry-run, the command waits up to \(limit.text) for the node."
+                throw refusal
+            }
             guard ContinuousClock.now < end else {
                 if !refusal.awaitsNewVoters {
                     refusal.remedy += " The voters are unchanged. Repeat the request to finish the change."

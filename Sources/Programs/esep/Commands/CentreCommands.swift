@@ -61,7 +61,7 @@ struct ChangeOptions: ParsableArguments {
         let request = MemberChangeRequest(
             verb: verb, nodes: nodes, isDryRun: dryRun, force: forceUnsafe ?? "")
         let answer: MemberChangeAnswer = try await connection.withClient { client in
-            guard let wait, !dryRun else { return try await client.ask(.changeMembers, request) }
+            guard let wait else { return try await client.ask(.changeMembers, request) }
             return try await CaughtUpChange(client: client, request: request, limit: wait).answer()
         }
         if json { Console.say(answer.json) } else { Console.say(GroupText.text(answer)) }
