@@ -43,9 +43,10 @@ struct RepeatedRequestTests {
         }
         try await twice(.changeBody, office(.add, "KZ-62", name: "Ulytau"))
         await #expect(throws: NodeError.self) { try await ask(.changeBody, office(.add, "kz-62", name: "Other")) }
-        var ahead = office(.add, "MIL")
-        ahead.act.date = SystemClock.today.adding(days: 400).text
-        await #expect(throws: NodeError.self) { [ahead] in try await ask(.changeBody, ahead) }
+        let later = ActFields(number: "1-o", date: SystemClock.today.adding(days: 400).text, basis: "order")
+        let ahead = BodyChangeRequest(
+            verb: .add, territory: "MIL", successor: nil, name: nil, isDryRun: false, act: later)
+        await #expect(throws: NodeError.self) { try await ask(.changeBody, ahead) }
         try await twice(.changeBody, office(.add, "MIL"))
         try await twice(.changeBody, office(.retire, "mil", successor: "KZ 62"))
         for successor in [nil, "KZ-75"] {
