@@ -32,7 +32,7 @@ struct TerritoryCodesTests {
 
     @Test func aLookAlikeNeverBecomesASecondBody() throws {
         #expect(try ["kz 79", "М1L", "NAVY"].map { try codes.spelling(ofNew: $0) } == ["KZ-79", "MIL", "NAVY"])
-        #expect(try codes.spelling(ofNew: "KZ-TR") == "KZ-TR")
+        #expect(try ["KZ-TR", "KZ-80"].map { try codes.spelling(ofNew: $0) } == ["KZ-TR", "KZ-80"])
         #expect(try codes.spelling(ofOpenOrClosed: "kz-10") == "KZ-10")
     }
 

@@ -60,8 +60,9 @@ package struct TerritoryCodes {
             remedy: "Give ISO 3166-2 (KZ-75), or the code of an equated body in ASCII letters.", field: "territory")
     }
 
-    /// True for `KZ`, a digit and at most two more characters. Such a code is mistyped unless the catalogue has it.
+    /// True for `KZ`, a digit and at most two more characters, unless the code has the exact form of a new region.
     private static func resemblesRegion(_ code: String) -> Bool {
+        if code.count == 5, code.hasPrefix("KZ-"), code.suffix(2).allSatisfy(\.isNumber) { return false }
         let plain = code.uppercased().filter { $0.isLetter || $0.isNumber }
         return plain.hasPrefix("KZ") && plain.count <= 5 && plain.dropFirst(2).first?.isNumber == true
     }
