@@ -79,8 +79,10 @@ import Wire
         #expect(store.revision == revision)
         try centre.send(.suspect("S1", StatedPerson("Ким Олег"), in: "75-2"))
         #expect(try versions() == before && store.watch.takeChanged() == [] && store.revision > revision)
-        // The notice has no articles, so any card of its case can tell the offence.
+        // The notice has no articles. The report of its case can tell the offence, but an accomplice's card cannot.
         try centre.send(.suspect("S2", StatedPerson("Пак Иван"), in: "75-1"))
+        #expect(try versions() == before && store.watch.takeChanged() == [])
+        try centre.send(StoryCard("CR-1", "C1", nil, ["registration_no": "7", "case_no": "75-1"]))
         #expect(try versions() != before && store.watch.takeChanged()?.count == 1)
     }
 
