@@ -76,7 +76,7 @@ struct CentreBitFlipTests {
         #expect(tally.refusing > 50 && tally.answering > 50, "\(tally.refusing), \(tally.answering)")
     }
 
-    /// Regression: the index lost its list of runs, and all twelve persons were not wanted.
+    /// Without its list of runs, the index would find none of the wanted persons.
     @Test func anIndexWhoseListOfRunsCountsNoCellsIsRebuilt() throws {
         let right = try flips.answers()
         #expect(right.errors == [] && right.values.filter { $0.value == "[]" && !$0.key.hasPrefix("key") } == [:])

@@ -7,7 +7,7 @@ import TestSupport
 struct RandomDocuments {
     private(set) var all: [RecordMerge.Document] = []
     private var dice: Dice
-    /// One of this many documents is concurrent, is a retry, or has a wrong clock.
+    /// Mean distance between documents that are concurrent, are retries, or have a wrong clock.
     private let rarity: Int
 
     init(seed: UInt64, count: Int) throws {

@@ -95,7 +95,7 @@ struct TerritoryBitFlipTests {
         #expect(tally.refusing > 50 && tally.answering > 20, "\(tally.refusing), \(tally.answering)")
     }
 
-    /// Regression: the index lost its list of runs, and a repeated card got a second number.
+    /// Without its list of runs, the index would let a repeated card get a second number.
     @Test func anIndexWhoseListOfRunsCountsNoCellsIsRebuilt() throws {
         let right = try flips.answers()
         #expect(right.errors == [] && right.values["repeated cards"] == "40" && right.values["record 40"] != "[]")

@@ -1,7 +1,7 @@
 import Law
 import Records
 
-/// All that a merge reads of a document. Equal documents give equal results, so a cache compares them.
+/// Parts of a document that a merge reads. Equal documents give equal results, so a cache compares them.
 struct PlainDocument: OpenedDocument, Equatable, Sendable {
     var at: LogAddress
     var stamp: Stamp

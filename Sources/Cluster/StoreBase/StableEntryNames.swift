@@ -32,7 +32,7 @@ package struct StableEntryNames: Sendable {
         for place in documents.indices { insert(known[place], at: documents[place].at) }
     }
 
-    /// All that `name(of:)` reads.
+    /// Inputs of `name(of:)`.
     private struct NameInputs: Equatable, Sendable {
         struct Context: Equatable, Sendable {}
 

@@ -78,7 +78,7 @@ extension NationalRuleEvaluator {
             if related?.isEmpty ?? false { continue }
             // The greater number decides which of two cards with one time is the later.
             let first = record.accepted.milliseconds + (test.holdsAnything && new == nil ? 0 : 1)
-            // One card, such as the decision that joins a case, can concern all cards of a large case.
+            // A card, such as the decision that joins a case, can concern all cards of a large case.
             let isWide = search.subject == nil && search.kind != test.kind && WrittenNumbers.isNumber(text)
             view.uncut = RuleLookups(
                 domains: isWide ? [test.kind + "." + path] : [], includesPersons: search.subject != nil)

@@ -9,7 +9,7 @@ struct SameObject<Object: AnyObject & Sendable>: Equatable, Sendable {
     static func == (one: Self, other: Self) -> Bool { one.object === other.object }
 }
 
-/// All that `AccountRules.openingClaims` reads besides the values of a version. It is the key of the cached results.
+/// Inputs of `AccountRules.openingClaims` besides the values of a version. It is the key of the cached results.
 struct OpeningInputs: Equatable, Sendable {
     /// The record's edition, then all editions. A dry run or an older reader can have another catalogue.
     private let editions: [SameObject<Edition>]
@@ -24,7 +24,7 @@ struct OpeningInputs: Equatable, Sendable {
     }
 }
 
-/// All of a record that decides what is held of its earlier versions (`CentrePreparer.holds(of:of:)`). It is the key of
+/// Parts of a record that decide what is held of its earlier versions (`CentrePreparer.holds(of:of:)`). It is the key of
 /// the cached results.
 struct HoldingInputs: Equatable, Sendable {
     private let kind: SameObject<CardKind>

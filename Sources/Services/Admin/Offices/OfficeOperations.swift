@@ -135,7 +135,7 @@ package struct OfficeOperations {
         }
     }
 
-    /// Throws if the change would now close other nodes than planned, or cut off entries that they have registered since.
+    /// Throws if the change would now close other nodes than planned, or cut off their newer entries.
     private func requireUnchanged(_ planned: [CentreSeat], by change: BodyChangeRequest, isClosed: Bool)
         throws(NodeError)
     {

@@ -17,7 +17,7 @@ extension TerritoryService {
         }
     }
 
-    /// Reads a part of the status. Returns nil if a damaged page prevents that, because the status must name the damage.
+    /// Reads a part of the status. Returns nil at a damaged page, because the status must name the damage.
     func unlessPageIsDamaged<Value>(_ read: () async throws(NodeError) -> Value?) async throws(NodeError) -> Value? {
         do throws(NodeError) {
             return try await read()
