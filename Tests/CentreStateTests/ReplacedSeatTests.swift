@@ -62,8 +62,10 @@ struct ReplacedSeatTests {
         }
     }
 
-    @Test func anAdoptedEntryEndsTheWait() throws {
-        try adopt(entry: 7, at: recoverAndReplace())
+    @Test func theFirstEntryOfTheSuccessorEndsTheWait() throws {
+        let heir = try recoverAndReplace()
+        heir.register("WN-1", "1", [("case_no", .text("75-1"))])
+        try fixture.send(heir)
         #expect(try !fixture.store.awaitsLostDecisions())
     }
 

@@ -49,11 +49,14 @@ extension CentreStore {
             SELECT 1 FROM gathering WHERE generation = ?1 AND told IS NOT NULL
             UNION ALL SELECT 1 FROM counter WHERE name = ?2 AND value = ?1
             """, last.generation, CentreCounters.adoptedReportGeneration)
-        // A node sends its adopted decisions before its adopted entries, and sends no report if no decision is lost.
-        let isAdopted = try connection.holds(
-            "SELECT 1 FROM origin WHERE at >= ? AND author < ?",
-            LogAddress(author: AuthorNumber(UInt32(clamping: last.author)), index: 0).packed, last.author)
-        guard !isReported, !isAdopted else { return [] }
+        // A successor adopts before its first start, and sends no report if no decision is lost.
+        let hasSuccessorWritten = try connection.holds(
+            """
+            SELECT 1 FROM author WHERE number >= ? AND last > 0 AND territory IN (
+                SELECT territory FROM gathering JOIN author ON author.number = gathering.author WHERE generation = ?)
+                AND role = 'territory'
+            """, last.author, last.generation)
+        guard !isReported, !hasSuccessorWritten else { return [] }
         let authors = try connection.rows(
             """
             SELECT author.number FROM gathering JOIN author ON author.number = gathering.author

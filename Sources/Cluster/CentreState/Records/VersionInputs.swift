@@ -24,8 +24,8 @@ struct OpeningInputs: Equatable, Sendable {
     }
 }
 
-/// Parts of a record that decide what is held of its earlier versions (`CentrePreparer.holds(of:of:)`). It is the key of
-/// the cached results.
+/// Parts of a record that decide what is held of its earlier versions (`CentrePreparer.holds(of:of:)`). It is the key
+/// of the cached results.
 struct HoldingInputs: Equatable, Sendable {
     private let kind: SameObject<CardKind>
     private let editions: [SameObject<Edition>]
