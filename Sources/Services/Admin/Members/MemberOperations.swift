@@ -187,7 +187,7 @@ package struct MemberOperations {
         let arrivals = Arrivals(try overview.lines(now: SystemClock.wallMilliseconds))
         check.arrivals = arrivals.heading
         check.refusedLogs = try arrivals.refusals + overview.undeliveredLogWarnings()
-        check.damagedNodes = arrivals.damage
+        check.damagedNodes = Arrivals(try overview.list()).damage
         let own = health()
         check.outage = own.outage
         let members = await MemberHealth.collect(from: Array(known.live), own: own, peers)
