@@ -9,7 +9,7 @@ import Storage
 
 extension BodyChangeRequest {
     /// Differs from the sentence that forces a reseat, so that a repeated reseat gives up nothing.
-    static let givingUpSentence = "I give up the missing entries"
+    static let givingUpSentence: String = "I give up the missing entries"
 
     var givesUpEntries: Bool { verb == .reseat && force == Self.givingUpSentence }
 }
