@@ -1,7 +1,7 @@
 import Law
 
 /// Condition of a node: member `report` of a territory or of a member of the centre. The report of a territory stays
-/// while the node has no line.
+/// while the node is offline.
 package struct NodeReportAnswer: PlainAnswer, DescribedValue {
     package static let schema = Schema("NodeReport", Self.self)
 

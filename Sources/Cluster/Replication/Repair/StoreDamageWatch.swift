@@ -24,7 +24,7 @@ package final class StoreDamageWatch: Sendable {
 
     /// Next steps for a member that can get no copy.
     package static let remedy = """
-        Stop the node and run `esep node verify`: `--repair` mends a damaged index. Otherwise continue from another \
+        Stop the node and run `esep node verify`: `--repair` fixes a damaged index. Otherwise continue from another \
         member (`esep centre recover --help`), or from a backup (`esep backup restore --help`).
         """
 
