@@ -25,7 +25,7 @@ extension Language {
     }
 
     /// Returns the translation of a sentence, or the English text if there is none.
-    func sentence(_ sentence: Sentence) -> String { Translations.shared.text(sentence, in: self) ?? sentence.text }
+    func sentence(_ sentence: Sentence) -> String { translation(of: sentence) ?? sentence.text }
 
     private static let words: [String: (kk: String, ru: String)] = [
         // Column titles.

@@ -132,9 +132,14 @@ package struct Translations: Sendable {
 }
 
 extension Language {
+    /// Returns a node's text in this language, or nil if a sentence is unknown. English does not load the translations.
+    package func translation(of english: Sentence) -> String? {
+        self == .en ? english.text : Translations.shared.text(english, in: self)
+    }
+
     /// Returns a sentence of a node in this language. Without a translation, it stays English, marked as such.
     func sentence(_ english: Sentence) -> HTML {
-        if let text = Translations.shared.text(english, in: self) { return .markingCommands(in: text) }
+        if let text = translation(of: english) { return .markingCommands(in: text) }
         return "<span lang=\"en\">\(HTML.markingCommands(in: english.text))</span>"
     }
 }

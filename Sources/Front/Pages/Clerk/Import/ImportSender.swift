@@ -96,7 +96,7 @@ struct ImportSender: Sendable {
 
     private func problem(_ error: ProblemAnswer) -> DocumentProblemAnswer {
         let text = ProblemText(error)
-        let details = ProblemText.details(of: error).map { Translations.shared.text($0, in: language) ?? $0.text }
+        let details = ProblemText.details(of: error).map { language.translation(of: $0) ?? $0.text }
         let remedy = ([text.remedy[language]] + details).joined(separator: " ")
         return DocumentProblemAnswer(
             code: error.code, field: error.field, message: text.title[language], remedy: remedy)
