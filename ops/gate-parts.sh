@@ -56,7 +56,7 @@ define_swift_parts() {
 define_interop_parts() {
     local name scenarios
     for name in schemas api agency; do part "interop/$name" "with_release Tests/Interop/$name --built"; done
-    for name in clickhouse uploads agreement; do part "interop/$name" "with_release Tests/Interop/$name"; done
+    for name in clickhouse uploads agreement offences; do part "interop/$name" "with_release Tests/Interop/$name"; done
     for name in opendata formats; do part "interop/$name" "Tests/Interop/$name"; done
     for name in 1 2 3 4; do part "workload/$name" 'with_release Tests/Interop/documents --minutes 15'; done
     for name in $(seq 10); do part "operator/$name" 'with_release Tests/Interop/operator'; done
