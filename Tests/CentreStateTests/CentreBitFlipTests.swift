@@ -6,6 +6,7 @@ import Roles
 import Storage
 import StoreBase
 import StoreFixtures
+import TestSupport
 import Testing
 import Vault
 import Wire
@@ -71,9 +72,10 @@ struct CentreBitFlipTests {
     }
 
     @Test func noFlippedBitGivesAWrongAnswer() throws {
-        let tally = try flips.run(seeds: 0..<500)
+        let tally = try flips.run(seeds: Sweep.of(0..<100, long: 0..<500))
         #expect(tally.wrong == [])
-        #expect(tally.refusing > 50 && tally.answering > 50, "\(tally.refusing), \(tally.answering)")
+        let least = Sweep.of(0, long: 50)
+        #expect(tally.refusing > least && tally.answering > least, "\(tally.refusing), \(tally.answering)")
     }
 
     /// Without its list of runs, the index would find none of the wanted persons.

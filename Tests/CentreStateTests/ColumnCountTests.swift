@@ -154,7 +154,8 @@ struct ColumnCountTests {
             }
             if turn == 45 { try fixture.own(.control(Self.enacting(on: Day(year: 2026, month: 3, day: 1)))) }
             try fixture.apply([.own([])])
-            guard turn % 3 == 0 else { continue }
+            // Columns above the small budget are loaded again for each count, so the usual run counts less often.
+            guard turn % (budget == FactColumns.defaultBudget ? 3 : Sweep.of(12, long: 3)) == 0 else { continue }
             let some = stride(from: turn / 3 % 23, to: plans.count, by: 23).map { plans[$0] }
             try fixture.judge(some, "seed \(seed), turn \(turn)", by: columns)
             #expect(columns.columns.bytes <= budget)

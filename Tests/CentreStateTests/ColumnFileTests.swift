@@ -123,7 +123,7 @@ struct ColumnFileTests {
     }
 
     /// Saving is interleaved with cards, corrections, joins of persons, destructions and an edition.
-    @Test(arguments: [1, 2] as [UInt64])
+    @Test(arguments: Sweep.seeds(1, of: 1...2))
     func columnsFromFilesEqualThoseFromTheTablesAtAnyMoment(seed: UInt64) throws {
         let fixture = try CentreFixture()
         let history = try AccountHistory(seed: seed, fixture: fixture, days: 28)

@@ -25,10 +25,11 @@ import Wire
         var records: [String]
         var persons: Int
 
-        init(_ fixture: CentreFixture) throws {
+        /// - Parameter isCounted: selects forms by their position in the edition.
+        init(_ fixture: CentreFixture, isCounted: (Int) -> Bool = { _ in true }) throws {
             figures = []
             let edition = fixture.store.catalogue.newest
-            for form in edition.forms where !form.indicators.isEmpty {
+            for (position, form) in edition.forms.enumerated() where !form.indicators.isEmpty && isCounted(position) {
                 for month in ["2026-01", "2026-02", "2026-03"] {
                     guard let period = ReportPeriod(month) else { continue }
                     let counting = try FormCounting(form: form, edition: edition, period: period)
@@ -67,14 +68,16 @@ import Wire
         guard !lines.isEmpty, !subject.identities.isEmpty else { return false }
         #expect(try fixture.store.personalData.omitted(from: lines).isEmpty, "\(note)")
         let number = fixture.store.lawInForce.current.personal.next
-        let before = try Rest(fixture)
+        // Counting is most of the cost. In the usual run, four consecutive destructions share the forms.
+        func rest() throws -> Rest { try Rest(fixture) { Sweep.isLong || $0 % 4 == Int(number) % 4 } }
+        let before = try rest()
         try act(.block, number, lines.flatMap(\.parts), in: fixture)
         #expect(try fixture.store.subjects.subject(subject.number).identities.isEmpty, "\(note): blocked")
         let hidden = try fixture.store.subjects.subject(subject.number, showsBlocked: true).identities
         #expect(hidden == subject.identities, "\(note): an act must not name the person")
-        #expect(try Rest(fixture) == before, "\(note): blocked")
+        #expect(try rest() == before, "\(note): blocked")
         try act(.destroy, number, in: fixture)
-        let after = try Rest(fixture)
+        let after = try rest()
         #expect(after.figures == before.figures, "\(note)")
         #expect(Set(after.accounts).symmetricDifference(before.accounts) == [], "\(note)")
         #expect(after.records == before.records && after.persons == before.persons, "\(note)")

@@ -74,7 +74,10 @@ struct ImportFileTests {
     @Test(arguments: Language.allCases) func theEmptyTableOfEachKindComesBackWhole(language: Language) async throws {
         var desk = try ClerkDesk("table-\(language.rawValue)")
         desk.language = language
-        for kind in desk.catalogue.newest.kinds {
+        // The usual run tries each kind in one language.
+        let languages = Language.allCases
+        for (position, kind) in desk.catalogue.newest.kinds.enumerated()
+        where Sweep.isLong || languages[position % languages.count] == language {
             let reply = try await ImportPage().show(desk.visit("import", query: ["table": kind.code]))
             var table = try cells(reply)
             let place = try #require(table[1].firstIndex { $0.hasPrefix("←") }, "\(kind.code) has no example")

@@ -5,6 +5,7 @@ import Storage
 import StoreBase
 import StoreFixtures
 import TerritoryShard
+import TestSupport
 import Testing
 import Uplink
 import Vault
@@ -90,9 +91,10 @@ struct TerritoryBitFlipTests {
     }
 
     @Test func noFlippedBitGivesAWrongAnswer() throws {
-        let tally = try flips.run(seeds: 500..<1_000)
+        let tally = try flips.run(seeds: Sweep.of(500..<700, long: 500..<1_000))
         #expect(tally.wrong == [])
-        #expect(tally.refusing > 50 && tally.answering > 20, "\(tally.refusing), \(tally.answering)")
+        let (refusing, answering) = Sweep.of((0, 0), long: (50, 20))
+        #expect(tally.refusing > refusing && tally.answering > answering, "\(tally.refusing), \(tally.answering)")
     }
 
     /// Without its list of runs, the index would let a repeated card get a second number.
