@@ -1,3 +1,4 @@
+import Contract
 import Foundation
 import NodeBase
 import Storage
@@ -184,11 +185,17 @@ extension ProcessTests {
             if cluster.level ?? 1 >= 6 {
                 #expect(Set(held.map { $0["code"].text }).isSuperset(of: ["V202", "V502", "V606"]), "\(held)")
             }
-            for card in held {
-                let options = try ["code", "field", "seen"].flatMap { ["--" + $0, try #require(card[$0].text)] }
-                let number = try #require(card["number"].text)
-                _ = try cluster.centre.done(["held", "confirm", number, "--basis", "b"] + options)
+            // The socket costs less than a run of the program for each card.
+            for card in held.dropLast() {
+                let request = HeldConfirmRequest(
+                    number: try #require(card["number"].text), code: card["code"].text, field: card["field"].text,
+                    seen: card["seen"].text, basis: "b")
+                _ = try cluster.centre.exchange("POST", Contract.Operation.confirmHeld.path(), body: request.bytes)
             }
+            guard let card = held.last else { return }
+            let options = try ["code", "field", "seen"].flatMap { ["--" + $0, try #require(card[$0].text)] }
+            let number = try #require(card["number"].text)
+            _ = try cluster.centre.done(["held", "confirm", number, "--basis", "b"] + options)
         }
 
         /// The centre confirms the stored documents of a node and new ones.
@@ -206,7 +213,7 @@ extension ProcessTests {
                 numbers.formUnion(try partner.records().compactMap { $0["provisional"].text })
             }
             try seat.waitForEmptyBacklog()
-            try untilTrue("\(seat.name) hears all") { try seat.confirmed().count >= numbers.count }
+            try untilTrue("\(seat.name) hears all") { try seat.confirmedCount() >= numbers.count }
             let comparison = try Confirmed(centre: centre, seat: seat, territory: territory)
             // The centre does not list a record that was joined to another one. Its number leads to that record.
             let joined = try comparison.missing(from: numbers).filter { number in

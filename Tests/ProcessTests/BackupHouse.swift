@@ -86,7 +86,7 @@ final class BackupHouse {
     /// Checks that both nodes have every number that the clerk received, each once.
     func everyNumberIsThereOnce(at territory: Seat, _ centre: Seat) throws {
         try untilTrue("all numbers are confirmed", tries: 600) {
-            try territory.confirmed().count >= clerk.acknowledged.count
+            try territory.confirmedCount() >= clerk.acknowledged.count
         }
         let comparison = try Confirmed(centre: centre, seat: territory, territory: "KZ-75")
         #expect(comparison.missing(from: clerk.acknowledged) == [])

@@ -191,7 +191,7 @@ extension ProcessTests {
             let heir = try house.joins("kz-10-2", at: restored)
             _ = try heir.done(["node", "adopt", lost.directory])
             try heir.start()
-            try untilTrue("the card is confirmed: \(heir.log.suffix(2_000))") { try heir.confirmed().count == 1 }
+            try untilTrue("the card is confirmed: \(heir.log.suffix(2_000))") { try heir.confirmedCount() == 1 }
             let moved = try #require(try heir.confirmed().first?.provisional)
             #expect(moved != number, "the old number is on paper, so no other card may have it")
             #expect("\(try heir.json(["record", "show", moved])["fields"])" == fields)
@@ -262,7 +262,7 @@ extension ProcessTests {
 
             let number = try #require(try Receipts.numbers(file + ".receipts").first)
             _ = try centre.done(["record", "transfer", number, "--to", "KZ-75", "--act", "12-o", "--basis", "CPC 187"])
-            try untilTrue("the new holder has the record") { try seat.records(territory: "KZ-10").count == 1 }
+            try untilTrue("the new holder has the record") { try seat.recordCount(territory: "KZ-10") == 1 }
             try seat.waitForEmptyBacklog()
             _ = try seat.done(house.backupWords(seat, withKeys: false))
             let fields = "\(try giver.json(["record", "show", number])["fields"])"

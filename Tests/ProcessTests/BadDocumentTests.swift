@@ -61,7 +61,7 @@ extension ProcessTests {
                 #expect(reject["document"].exists)
             }
             try seat.waitForEmptyBacklog()
-            try untilTrue("the centre confirms the good ones") { try cluster.centre.confirmed().count == valid.count }
+            try untilTrue("the centre confirms the good ones") { try cluster.centre.confirmedCount() == valid.count }
         }
 
         /// Checks V014 at a real node. A file that differs from its control totals stores nothing.

@@ -46,7 +46,7 @@ extension ProcessTests {
             let more = try Self.register(cluster, seat, seed: 2, count: 150)
             try seat.waitForEmptyBacklog()
             let all = acknowledged.union(more)
-            try untilTrue("\(seat.name) hears all confirmed numbers") { try seat.confirmed().count >= all.count }
+            try untilTrue("\(seat.name) hears all confirmed numbers") { try seat.confirmedCount() >= all.count }
             try Self.compare(cluster, seat, all)
             try Kills.nationalNumbersHaveNoGap(cluster.centre, documents: all.count)
         }
@@ -68,7 +68,7 @@ extension ProcessTests {
                 try cluster.centre.json(["bundle", "status"])["staged"].list.isEmpty
             }
             #expect(try cluster.centre.run(["bundle", "import"] + files).status == 0)
-            try untilTrue("\(seat.name) hears all") { try seat.confirmed().count >= acknowledged.count }
+            try untilTrue("\(seat.name) hears all") { try seat.confirmedCount() >= acknowledged.count }
             try Self.compare(cluster, seat, acknowledged)
             try Kills.nationalNumbersHaveNoGap(cluster.centre, documents: acknowledged.count)
         }
@@ -172,7 +172,7 @@ extension ProcessTests {
                 let renewed = ["journal", "show", "--action", "certificate.renewed"]
                 return try carry() && cluster.centre.json(renewed).list.count == 1
             }
-            try untilTrue("\(seat.name) has all its numbers") { try seat.confirmed().count >= acknowledged.count }
+            try untilTrue("\(seat.name) has all its numbers") { try seat.confirmedCount() >= acknowledged.count }
         }
 
         // MARK: Parts

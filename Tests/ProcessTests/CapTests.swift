@@ -45,7 +45,7 @@ extension ProcessTests {
             let data = Double(carried) / 1.05 - 8_192
             #expect(data > 3 * Double(rate), "too little went over to tell: \(carried) bytes")
             #expect(data / Double(rate) <= seconds + 3, "\(carried) bytes in \(seconds) s at \(rate) bytes/s")
-            try untilTrue("all are confirmed") { try bench.cluster.centre.confirmed().count == 250 }
+            try untilTrue("all are confirmed") { try bench.cluster.centre.confirmedCount() == 250 }
             print("cap: \(carried) bytes over a line of \(rate) bytes/s in \(seconds) s")
         }
 
@@ -78,7 +78,7 @@ extension ProcessTests {
             #expect(control < 16_384, "\(control) bytes of control")
             try bench.config([])
             try bench.seat.waitForEmptyBacklog()
-            try untilTrue("all are confirmed") { try bench.cluster.centre.confirmed().count == 300 }
+            try untilTrue("all are confirmed") { try bench.cluster.centre.confirmedCount() == 300 }
             #expect(bench.line.carried - before > 2 * 16_384, "what waited is more than what control takes")
             #expect(try !bench.cluster.centre.run(["cluster", "status"]).output.contains("held back"))
             bench.seat.stop()

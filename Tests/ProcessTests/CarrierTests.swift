@@ -154,7 +154,7 @@ extension ProcessTests {
             try submit(notices[0] + notices[1], at: first)
             // These cards push the second node's own entries into a later file of its bundle.
             try office.register(300, at: first, isCopied: false)
-            try untilTrue("the copy is whole") { try second.records().count == office.given.count + 2 }
+            try untilTrue("the copy is whole") { try second.recordCount() == office.given.count + 2 }
             try submit(cancellation("a-x", of: "a") + cancellation("b-x", of: "b"), at: second)
             first.kill()
             try untilTrue("the loss is noticed") { try second.nodeStatus()["copies"].integer == 1 }

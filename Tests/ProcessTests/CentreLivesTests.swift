@@ -100,7 +100,7 @@ extension ProcessTests {
             try FileManager.default.copyItem(atPath: centre.directory, toPath: backup)
             try centre.start()
             try registers(40, seed: 2)
-            try untilTrue("every number is told\(logs())") { try seat.confirmed().count == 100 }
+            try untilTrue("every number is told\(logs())") { try seat.confirmedCount() == 100 }
             let told = Set(try seat.confirmed().map(\.number))
             centre.stop()
 
@@ -116,7 +116,7 @@ extension ProcessTests {
             try centre.start()
 
             try registers(20, seed: 3)
-            try untilTrue("all are confirmed\(logs())") { try seat.confirmed().count == 120 }
+            try untilTrue("all are confirmed\(logs())") { try seat.confirmedCount() == 120 }
             let comparison = try Confirmed(centre: centre, seat: seat, territory: "KZ-75")
             #expect(comparison.missing(from: clerk.acknowledged) == [] && comparison.faults == [])
             #expect(told.subtracting(try seat.confirmed().map(\.number)) == [], "told numbers are what they were")

@@ -81,7 +81,7 @@ extension ProcessTests {
             try second.start()
             defer { second.stop() }
             let wanted = try submit("WN-1", "w", ["measure": "LOCATE"], at: first)
-            try untilTrue("the copy") { try second.records().count == 1 }
+            try untilTrue("the copy") { try second.recordCount() == 1 }
             centre.stop()
             try submit("WN-1", "w1", correcting: "w", ["measure": "DETAIN"], at: first)
             try submit("WN-1", "w2", correcting: "w", ["measure": "LOCATE"], at: second)
@@ -95,7 +95,7 @@ extension ProcessTests {
         @Test func disconnectedPartnersMixNoCardsAndCountARetryOnce() throws {
             let (first, second) = try Partners().pair(in: cluster)
             let verdict = try submit("CT-1", "v", at: first)
-            try untilTrue("the copy") { try second.records().count == 1 }
+            try untilTrue("the copy") { try second.recordCount() == 1 }
             centre.stop()
             second.stop()
             let change = Self.article("CC-189").merging(["sentence_months": 36]) { $1 }
@@ -118,7 +118,7 @@ extension ProcessTests {
             let notice = try submit("WN-1", "18", at: second)
             try submit("WN-1", "c", correcting: "18", ["initiator": "Алатау"], at: second)
             try first.start()
-            try untilTrue("the partner's cards") { try first.records().count == 5 }
+            try untilTrue("the partner's cards") { try first.recordCount() == 5 }
             #expect(try submit("WN-1", "17", otherMan, at: first) == other)
             let found = try first.json(["record", "search", "--iin", otherIIN] + Self.look)["records"].list
             #expect(found.map { $0["provisional"].text } == [other])
@@ -170,7 +170,7 @@ extension ProcessTests {
             heir.stop()
             _ = try heir.done(["node", "adopt", lost.directory])
             try heir.start()
-            try untilTrue("the adopted card") { try centre.records().count == 3 }
+            try untilTrue("the adopted card") { try centre.recordCount() == 3 }
             for node in [centre, heir] {
                 #expect(try states(of: [own, adopted], at: node) == ["ISSUED", "STORED"], "\(node.name)")
             }
@@ -189,7 +189,7 @@ extension ProcessTests {
             try centre.start()
             let loan = try submit("CR-5", "loan", ["case_ref": other, "sheets": 12], at: second)
             for node in [centre, first, second] {
-                try untilTrue("\(node.name) has all") { try node.records().count == 3 }
+                try untilTrue("\(node.name) has all") { try node.recordCount() == 3 }
                 #expect(try states(of: [one, other, loan], at: node) == ["STORED", "ISSUED", "ISSUED"])
                 let link = try #require(try show(loan, at: node)["references"].list.first?["number"].text)
                 #expect(try show(link, at: node)["fields"]["sheets"].integer == 12, "\(node.name)")

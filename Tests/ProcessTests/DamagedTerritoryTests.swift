@@ -34,7 +34,7 @@ extension ProcessTests {
             #expect(try new.json(["node", "adopt", old.directory])["lost_cards"].list.isEmpty)
             try new.start()
             defer { new.stop() }
-            try untilTrue("the centre has each card once", tries: 600) { try centre.confirmed().count == 5 }
+            try untilTrue("the centre has each card once", tries: 600) { try centre.confirmedCount() == 5 }
         }
 
         private static func flipBit(inRootOf table: String, at node: Seat) throws {

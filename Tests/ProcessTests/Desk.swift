@@ -13,9 +13,7 @@ struct Desk {
 
     /// Waits until the node has the card kind of a new edition.
     func waitForKind(_ kind: String) throws {
-        try untilTrue("\(seat.name) has the card \(kind)") {
-            try seat.run(["catalogue", "show", kind, "--example"]).status == 0
-        }
+        try untilTrue("\(seat.name) has the card \(kind)") { try seat.ask("/v1/catalogue/\(kind)/example").exists }
     }
 
     // MARK: Cards
@@ -26,9 +24,11 @@ struct Desk {
     ///   - changes: members that replace the same members of the example.
     ///   - removed: members to leave out.
     func card(_ kind: String, _ changes: [String: Any] = [:], without removed: [String] = []) throws -> [UInt8] {
-        let example = try seat.done(["catalogue", "show", kind, "--example"])
-        guard var members = try JSONSerialization.jsonObject(with: Data(example.bytes)) as? [String: Any] else {
-            throw Child.Failure(description: "no object: \(example)")
+        // The command costs more than the request, but waits for a node that restarts.
+        let requested = try? seat.exchange("GET", "/v1/catalogue/\(kind)/example")
+        let example = try requested ?? seat.done(["catalogue", "show", kind, "--example"]).bytes
+        guard var members = try JSONSerialization.jsonObject(with: Data(example)) as? [String: Any] else {
+            throw Child.Failure(description: "the example of \(kind) is no object")
         }
         for name in removed { members[name] = nil }
         let today = Today.text(daysAgo: 0)
@@ -84,7 +84,8 @@ struct Desk {
     ///
     /// - Returns: its provisional number.
     func open(_ kind: String, _ changes: [String: Any] = [:], without removed: [String] = []) throws -> String {
-        try register(try card(kind, changes, without: removed), kind: kind)
+        // With `--kind`, the command would load the embedded catalogue.
+        try register(try card(kind, changes.merging(["form_code": kind]) { given, _ in given }, without: removed))
     }
 
     // MARK: Proceedings

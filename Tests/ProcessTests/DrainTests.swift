@@ -41,7 +41,7 @@ extension ProcessTests {
             for member in group.nodes { try member.start() }
             try seat.waitForEmptyBacklog()
             let acknowledged = try [load, later].flatMap { try Receipts.numbers($0 + ".receipts") }
-            try untilTrue("the territory has all numbers") { try seat.confirmed().count == 820 }
+            try untilTrue("the territory has all numbers") { try seat.confirmedCount() == 820 }
             let comparison = try Confirmed(centre: group.leader(), seat: seat, territory: "KZ-75")
             #expect(acknowledged.count == 820 && comparison.missing(from: acknowledged) == [])
             #expect(comparison.faults == [])

@@ -45,7 +45,7 @@ extension ProcessTests {
             try untilTrue("the centre takes entries again") { try !isReadOnly(cluster.centre) }
             try seat.waitForEmptyBacklog(tries: 2_000)
             let provisional = try seat.confirmed().map(\.provisional)
-            try untilTrue("the centre has all") { try cluster.centre.confirmed().count == registered }
+            try untilTrue("the centre has all") { try cluster.centre.confirmedCount() == registered }
             #expect(provisional.count <= registered)
             for file in files {
                 for iin in try Self.iins(file).prefix(5) {

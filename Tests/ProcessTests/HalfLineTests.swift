@@ -18,7 +18,7 @@ extension ProcessTests.CentreGroup {
 
         try deliver(cards, from: seat, "with a blocked leader")
         #expect(seat.log.contains("relays this one"), "\(seat.log)")
-        try untilTrue("the numbers return") { try seat.confirmed().count == 20 }
+        try untilTrue("the numbers return") { try seat.confirmedCount() == 20 }
     }
 
     @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
@@ -77,7 +77,7 @@ extension ProcessTests.CentreGroup {
         try untilTrue("the centre is not ready") { try !isReady() }
 
         for file in [stores, syncs] { try FileManager.default.removeItem(atPath: file) }
-        try untilTrue("the card has its number") { try isReady() && seat.confirmed().count == 1 }
+        try untilTrue("the card has its number") { try isReady() && seat.confirmedCount() == 1 }
     }
 
     @Test func anOfficerSignsInAtAFollowerThatCannotApplyItsLog() throws {

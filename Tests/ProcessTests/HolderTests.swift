@@ -22,7 +22,7 @@ extension ProcessTests {
             _ = try cluster.centre.done(["record", "transfer", number, "--to", "KZ-10"] + Self.act)
             let repeated = try cluster.centre.done(["record", "transfer", number, "--to", "KZ-10"] + Self.act)
             #expect(repeated.errors.contains("in effect already"), "\(repeated)")
-            try untilTrue("the new holder has the record") { try taker.records(territory: "KZ-75").count == 1 }
+            try untilTrue("the new holder has the record") { try taker.recordCount(territory: "KZ-75") == 1 }
 
             // Without a line the territory answers from its shard, with all personal data.
             cluster.centre.stop()

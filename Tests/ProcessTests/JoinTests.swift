@@ -35,7 +35,7 @@ extension ProcessTests {
             #expect(joined["changed"].flag == true && joined["name"].text == "kz-75-1")
             try seat.start()
             _ = try seat.register(try cluster.generate("KZ-75", count: 5, seed: 1))
-            try untilTrue("its cards are confirmed") { try seat.confirmed().count == 5 }
+            try untilTrue("its cards are confirmed") { try seat.confirmedCount() == 5 }
             #expect(try nodes() == ["kz-75-1"])
 
             #expect(try seat.json(join)["changed"].flag == false)

@@ -68,7 +68,7 @@ extension ProcessTests {
         static func settle(_ centre: Seat, _ seat: Seat, _ clerk: Clerk, seed: UInt64) throws {
             try seat.waitForEmptyBacklog()
             try untilTrue("\(seat.name) hears all confirmed numbers") {
-                try seat.confirmed().count >= clerk.acknowledged.count
+                try seat.confirmedCount() >= clerk.acknowledged.count
             }
             let comparison = try Confirmed(centre: centre, seat: seat, territory: clerk.territory)
             #expect(comparison.missing(from: clerk.acknowledged) == [], "seed \(seed)")

@@ -50,7 +50,7 @@ extension ProcessTests {
             let token = try cluster.token("KZ-75")
             _ = try seat.done(["node", "join", "--rebuild", "--token", token, "--peer", link.address])
             try seat.start()
-            try untilTrue("all cards are back", tries: 1, seconds: 120) { try seat.records().count == count }
+            try untilTrue("all cards are back", tries: 1, seconds: 120) { try seat.recordCount() == count }
             #expect(seat.log.ranges(of: "connected to the centre").count > 1)
         }
 
@@ -72,7 +72,7 @@ extension ProcessTests {
             _ = try first.register(try cluster.generate("KZ-75", count: 700, seed: 7))
             let count = try first.records().count
             try link.mend()
-            try untilTrue("the partner has all cards", tries: 1, seconds: 120) { try second.records().count == count }
+            try untilTrue("the partner has all cards", tries: 1, seconds: 120) { try second.recordCount() == count }
         }
     }
 }

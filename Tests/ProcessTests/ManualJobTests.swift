@@ -61,8 +61,8 @@ extension ProcessTests {
             }
             for command in [Self.check] + statuses {
                 var result = try shell.shell(shell.local(command))
-                for _ in 0..<60 where result.status != 0 {
-                    Moment.pass(milliseconds: 500)
+                for _ in 0..<30 where result.status != 0 {
+                    Moment.pass(milliseconds: 2_000)
                     result = try shell.shell(shell.local(command))
                 }
                 #expect(result.status == 0, "\(result)")

@@ -113,7 +113,7 @@ extension ProcessTests {
             _ = try office.done(["node", "join", "--token", try cluster.token("KZ-39"), "--http", "127.0.0.1:\(port)"])
             try office.start()
             let notice = try register("WN-1", at: office)
-            try untilTrue("the card is confirmed") { try office.confirmed().count == 1 }
+            try untilTrue("the card is confirmed") { try office.confirmedCount() == 1 }
             // Accounts, passwords and confirmations travel separately. All passwords arrive in one list.
             try untilTrue("the office has both accounts") { try office.json(["officer", "list"]).list.count == 2 }
             try untilTrue("the office has the passwords") {

@@ -12,7 +12,7 @@ extension ProcessTests.Backups {
         try house.registers(10, seed: 21)
         _ = try house.backUp(centre)
         try house.registers(40, seed: 22)
-        try untilTrue("every number is told") { try seat.confirmed().count == 50 }
+        try untilTrue("every number is told") { try seat.confirmedCount() == 50 }
         let papers = try seat.confirmed().sorted { $0.number < $1.number }
         let fields = try papers.map { try seat.json(["record", "show", $0.number])["fields"].description }
 
@@ -25,7 +25,7 @@ extension ProcessTests.Backups {
         try heir.start()
         try restored.waitForLostDecisions()
         try untilTrue("all cards are back: \(heir.log.suffix(2_000))", tries: 600) {
-            try heir.confirmed().count == 50
+            try heir.confirmedCount() == 50
         }
         #expect(try Set(restored.confirmed().map(\.number)) == Set(papers.map(\.number)))
         for (paper, fields) in zip(papers, fields).suffix(3) {

@@ -140,7 +140,7 @@ extension ProcessTests {
             given += try numbers(of: try cluster.generate("KZ-75", count: 2000, seed: 2), at: first, copies: 1)
             try awaitFault("is full", at: first)
             disk.free()
-            try untilTrue("the copy is whole", tries: 1200) { try second.records().count == Set(given).count }
+            try untilTrue("the copy is whole", tries: 1200) { try second.recordCount() == Set(given).count }
             second.stop()
         }
 

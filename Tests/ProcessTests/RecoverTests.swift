@@ -31,11 +31,11 @@ extension ProcessTests {
                 if let other {
                     _ = try other.register(try group.cluster.generate("KZ-10", count: 30, seed: 7))
                     try other.waitForEmptyBacklog()
-                    try untilTrue("its numbers are told") { try other.confirmed().count == 30 }
+                    try untilTrue("its numbers are told") { try other.confirmedCount() == 30 }
                 }
                 try register(60, seed: 2)
                 try seat.waitForEmptyBacklog()
-                try untilTrue("every number is told") { try seat.confirmed().count == 210 }
+                try untilTrue("every number is told") { try seat.confirmedCount() == 210 }
             }
 
             /// Kills both other nodes at the same time.
@@ -103,7 +103,7 @@ extension ProcessTests {
 
             try ruin.left.start()
             try ruin.seat.waitForEmptyBacklog()
-            try untilTrue("all is confirmed") { try ruin.left.confirmed(territory: "KZ-75").count == 250 }
+            try untilTrue("all is confirmed") { try ruin.left.confirmedCount(territory: "KZ-75") == 250 }
             let confirmed = try ruin.left.confirmed(territory: "KZ-75")
             #expect(Set(confirmed.map(\.provisional)) == Set(ruin.receipts))
             #expect(Set(confirmed.map(\.number)).count == 250)
@@ -158,7 +158,7 @@ extension ProcessTests {
             _ = try centre.done(["centre", "recover", "apply", "--sentence", sentence])
             try centre.start()
             _ = try seat.register(try cluster.generate("KZ-75", count: 10, seed: 7))
-            try untilTrue("all is confirmed") { try centre.confirmed(territory: "KZ-75").count == 110 }
+            try untilTrue("all is confirmed") { try centre.confirmedCount(territory: "KZ-75") == 110 }
         }
 
         @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
@@ -180,14 +180,14 @@ extension ProcessTests {
             #expect(view["seating"]["sentence"].text?.contains("can lack cards") == true, "\(view)")
             #expect(view["seating"]["next"].text?.contains("recover go-on") == true, "\(view)")
             // The 40 documents that were registered without a leader get new numbers.
-            try untilTrue("the one that is here goes on") { try ruin.seat.confirmed().count == 250 }
+            try untilTrue("the one that is here goes on") { try ruin.seat.confirmedCount() == 250 }
             let check = try ruin.left.run(["cluster", "check", "--nagios"])
             #expect(check.output.contains("decisions that these nodes have: \(other.name)"), "\(check)")
             let refused = try ruin.left.run(["centre", "recover", "go-on"])
             #expect(refused.status == 1 && refused.errors.contains(other.name), "\(refused)")
             try other.start()
             try untilTrue("nobody is waited for") { try awaited().isEmpty }
-            try untilTrue("all are told") { try other.confirmed().count == 30 }
+            try untilTrue("all are told") { try other.confirmedCount() == 30 }
             let now = try Set([ruin.seat, other].flatMap { try $0.confirmed().map { "\($0)" } })
             #expect(told.subtracting(now) == [], "told numbers are what they were")
             let all = try ruin.left.confirmed()
@@ -204,7 +204,7 @@ extension ProcessTests {
             try ruin.recover()
             try ruin.left.start()
             try ruin.seat.waitForEmptyBacklog()
-            try untilTrue("all is confirmed") { try ruin.left.confirmed(territory: "KZ-75").count == 250 }
+            try untilTrue("all is confirmed") { try ruin.left.confirmedCount(territory: "KZ-75") == 250 }
             // The lost nodes come back. They are a quorum of the old group, but must refuse to start.
             for node in ruin.lost { try node.start() }
             for node in ruin.lost {

@@ -187,7 +187,7 @@ final class RestoreHouse {
     /// - Parameter also: number of further documents for which the clerk has no valid number.
     func everyNumberIsThereOnce(also: Int = 0) throws {
         try untilTrue("\(seat.name) hears all confirmed numbers") {
-            try seat.confirmed().count >= clerk.acknowledged.count + also
+            try seat.confirmedCount() >= clerk.acknowledged.count + also
         }
         let comparison = try Confirmed(centre: cluster.centre, seat: seat, territory: "KZ-75")
         #expect(comparison.missing(from: clerk.acknowledged) == [])
@@ -256,7 +256,7 @@ extension ProcessTests.Restores {
         try untilTrue("it is whole: \(rebuilt.log.suffix(2_000))", tries: 300) {
             try rebuilt.nodeStatus()["seating"]["state"].text == "restored"
         }
-        try untilTrue("it has the confirmed numbers") { try rebuilt.confirmed().count >= before.count }
+        try untilTrue("it has the confirmed numbers") { try rebuilt.confirmedCount() >= before.count }
         #expect(Set(try rebuilt.confirmed().map(\.provisional)) == before)
         // The keys came back, too: sealed data can be read, and repeated documents keep their numbers.
         let receipts = house.cluster.folder.path("again")

@@ -8,7 +8,7 @@ extension ProcessTests.Backups {
         let house = try BackupHouse()
         let centre = house.cluster.centre
         try house.registers(5, seed: 31)
-        try untilTrue("the cards are confirmed") { try house.seat.confirmed().count == 5 }
+        try untilTrue("the cards are confirmed") { try house.seat.confirmedCount() == 5 }
         _ = try house.backUp(centre)
         let (restored, words) = try house.isLost(centre)
         house.seat.kill()
@@ -23,7 +23,7 @@ extension ProcessTests.Backups {
             try restored.waitForLostDecisions()
             try house.registers(5, seed: 31 + round, at: heir)
             try untilTrue("all cards are at the centre: \(heir.log.suffix(2_000))", tries: 600) {
-                try restored.confirmed().count == 5 + 5 * round
+                try restored.confirmedCount() == 5 + 5 * round
             }
             for node in [heir, restored] { node.kill() }
             try FileManager.default.removeItem(atPath: restored.directory)

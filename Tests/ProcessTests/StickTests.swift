@@ -109,7 +109,7 @@ extension ProcessTests {
             let (seat, stick) = (house.seat, Stick(house))
             _ = try house.backUp(house.cluster.centre)
             let iins = try LostEditions.registerWanted(underNewEditionAt: seat, of: "KZ-75", house)
-            try untilTrue("all numbers are confirmed") { try seat.confirmed().count == 40 }
+            try untilTrue("all numbers are confirmed") { try seat.confirmedCount() == 40 }
             let numbers = try seat.confirmed().map(\.number)
             try stick.cutLine(of: seat)
             try house.registers(5, seed: 9)

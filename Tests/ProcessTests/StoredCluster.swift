@@ -1,3 +1,4 @@
+import Contract
 import Foundation
 import NodeBase
 import Storage
@@ -181,9 +182,11 @@ final class StoredCluster {
     func answersAreTheSame(at seat: Seat) throws {
         let asked = recorded.filter { $0.node == seat.name }
         #expect(!asked.isEmpty)
+        var commands: Set<ArraySlice<String>> = []
         for question in asked {
-            let answered = try seat.done(question.words + ["--json"])
-            let now = try answered.lines
+            // The first query of each command runs the program. Further ones use the socket if they can.
+            let target = commands.insert(question.words.prefix(2)).inserted ? nil : Self.target(of: question.words)
+            let (now, errors) = try Self.answer(to: question, target: target, at: seat)
             // Each start adds lines to the journal.
             let grows = question.words.first == "journal"
             #expect(grows ? now.count >= question.answer.count : now.count == question.answer.count)
@@ -197,7 +200,7 @@ final class StoredCluster {
                     // Level 4 ends the entries of a case that a CR-2 has ended. They were open before.
                     var ended = Set(now.filter { $0.value.hasPrefix("\"TERM-") }.keys)
                     // Entries of blocked persons are left out. Earlier releases listed them without a name.
-                    if answered.errors.contains("Entries of blocked persons are left out") {
+                    if errors.contains("Entries of blocked persons are left out") {
                         ended.formUnion(was.filter { now[$0.key] == nil && $0.value.hasSuffix(" \"\"") }.keys)
                     }
                     // The count of open entries on account 1 falls with them.
@@ -241,6 +244,28 @@ final class StoredCluster {
                 #expect(difference == nil, "\(file), \(seat.name): esep \(question.words.joined(separator: " "))")
             }
         }
+    }
+
+    /// Returns the lines of a response, and the warnings of the command.
+    private static func answer(
+        to question: Question, target: String?, at seat: Seat
+    ) throws -> (lines: [Reading], errors: String) {
+        // Only the command waits for a node that restarts.
+        if let target, let response = try? seat.ask(target) { return ([response], "") }
+        let result = try seat.done(question.words + ["--json"])
+        return (try result.lines, result.errors)
+    }
+
+    /// Returns the request of a command that shows one record or proceeding; nil for other commands.
+    private static func target(of words: [String]) -> String? {
+        let operations: [[String]: Contract.Operation] = [
+            ["record", "show"]: .showRecord, ["record", "history"]: .showHistory, ["desk", "show"]: .showProceeding,
+        ]
+        guard words.count >= 3, let operation = operations[Array(words.prefix(2))] else { return nil }
+        let path = operation.path(["number": words[2]])
+        if words.count == 3 { return path }
+        guard words.count == 7, words[3] == "--basis", words[5] == "--purpose" else { return nil }
+        return path + "?basis=\(PercentCoding.encode(words[4]))&purpose=\(PercentCoding.encode(words[6]))"
     }
 
     /// Checks and returns the members of form 1-M that the official counting rules have changed.

@@ -58,7 +58,7 @@ extension ProcessTests {
             _ centre: Seat, _ seat: Seat, _ territory: String, _ acknowledged: [String]
         ) throws {
             try untilTrue("\(seat.name) hears all confirmed numbers") {
-                try seat.confirmed().count >= acknowledged.count
+                try seat.confirmedCount() >= acknowledged.count
             }
             let comparison = try Confirmed(centre: centre, seat: seat, territory: territory)
             #expect(comparison.missing(from: acknowledged) == [])

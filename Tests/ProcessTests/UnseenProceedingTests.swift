@@ -17,7 +17,7 @@ extension ProcessTests {
             _ = try cluster.centre.done(
                 ["record", "transfer", shared, "--to", "KZ-75", "--act", "7", "--basis", "order on passes"])
             try untilTrue("both territories hold the request") {
-                try far.seat.records(territory: "KZ-39").count == 1
+                try far.seat.recordCount(territory: "KZ-39") == 1
             }
             cluster.centre.stop()
             try Self.worksWithoutALine(near)

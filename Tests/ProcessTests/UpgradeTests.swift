@@ -123,7 +123,7 @@ extension ProcessTests {
             try TestFile.write(made.bytes, to: file)
             #expect(try territory.register(file)["accepted"].integer == 5)
             try territory.waitForEmptyBacklog()
-            try untilTrue("the territory has all numbers") { try territory.confirmed().count == numbers.count + 5 }
+            try untilTrue("the territory has all numbers") { try territory.confirmedCount() == numbers.count + 5 }
             #expect(try Confirmed(centre: leader, seat: territory, territory: "KZ-75").faults == [])
             #expect(territory.stop() == 0)
             try voters.settle()

@@ -60,12 +60,18 @@ package final class Seat {
     }
 
     /// Asks the node over its socket, which costs less than a run of the program.
-    package func ask(_ target: String) throws -> Reading {
+    package func ask(_ target: String) throws -> Reading { try Reading(exchange("GET", target)) }
+
+    /// Sends a request over the node's socket, and returns the body of the response. Throws if the request fails.
+    package func exchange(_ method: String, _ target: String, body: [UInt8] = []) throws -> [UInt8] {
         let note = try? TestFile.bytes(directory + "/esep.sock.path")
         let path = note.map { String(decoding: $0, as: UTF8.self) } ?? socket
-        let answer = try RawHTTP.exchange(socket: path, "GET", target)
-        guard answer.status == 200 else { throw Child.Failure(description: "\(name): \(answer.head)") }
-        return try answer.json
+        let answer = try RawHTTP.exchange(socket: path, method, target, body: body)
+        guard (200..<300).contains(answer.status) else {
+            let problem = String(decoding: answer.body, as: UTF8.self)
+            throw Child.Failure(description: "\(name): \(answer.head)\n\(problem)")
+        }
+        return answer.body
     }
 
     package func status() throws -> Reading { try ask("/v1/status") }
@@ -91,6 +97,27 @@ package final class Seat {
     package func records(territory: String? = nil) throws -> [Reading] {
         let result = try done(["record", "list", "--json"] + (territory.map { ["--territory", $0] } ?? []))
         return try result.lines
+    }
+
+    /// Counts the records without a run of the program. Use it for polling: it throws while the node restarts.
+    package func recordCount(territory: String? = nil) throws -> Int { try listed(territory: territory).count }
+
+    /// Counts the records with a confirmed number, as `recordCount` does.
+    package func confirmedCount(territory: String? = nil) throws -> Int {
+        try listed(territory: territory).count { $0["number"].exists }
+    }
+
+    private func listed(territory: String?) throws -> [Reading] {
+        // A page must fit into the megabyte that `RawHTTP` reads.
+        let target = "/v1/records?limit=1000" + (territory.map { "&territory=" + $0 } ?? "")
+        var (records, after): ([Reading], String) = ([], "")
+        for _ in 0..<1_000 {
+            let page = try ask(target + after)
+            records += page["records"].list
+            guard let next = page["next"].text else { return records }
+            after = "&after=" + next.utf8.map { ($0 < 16 ? "%0" : "%") + String($0, radix: 16) }.joined()
+        }
+        throw Child.Failure(description: "\(name): the list of records does not end")
     }
 }
 
