@@ -56,12 +56,15 @@ extension CentreApply {
         }
     }
 
-    /// Returns the first records of one kind about a subject.
-    func firstRecords(of kind: String, about subject: SubjectNumber) throws -> [Int64] {
+    /// Returns the records of one kind that another card about a subject can concern. Each notice of a search concerns
+    /// the person's other notices, so only the first ones of these are returned.
+    func recordsToJudge(of kind: String, about subject: SubjectNumber) throws -> [Int64] {
         let first = try kindsOfRecords(of: subject)
-        let isComplete = first.count < CentreLimits.nationRecords || first.allSatisfy { $0.kind == kind }
-        let cards = try isComplete ? first : firstRecordsOfEachKind(of: subject)
-        return cards.filter { $0.kind == kind }.map(\.anchor)
+        let isSearch = law.searchKinds.contains(kind)
+        let isComplete = first.count < CentreLimits.nationRecords || isSearch && first.allSatisfy { $0.kind == kind }
+        let cards = try isComplete ? first : kindsOfManyRecords(of: subject)
+        let anchors = cards.filter { $0.kind == kind }.map(\.anchor)
+        return isSearch ? Array(anchors.prefix(CentreLimits.nationRecords)) : anchors
     }
 
     /// Returns the records of a subject up to the greater limit, `CentreLimits.soughtRecords`.

@@ -23,6 +23,8 @@ struct CentreLaw: Sendable {
     /// Tests that read accounts and are judged again after each change of them, by account type and card kind. Those
     /// about the entry of a whole case begin with a card.
     private(set) var lastingTests: [String: [String: [TestName]]]
+    /// Lasting tests that also read entries of other cards, by account type. Tests of searches are left out.
+    private(set) var probingTests: [String: [NationalTest]] = [:]
     /// Codes of the rules whose findings answers show beside account entries.
     private(set) var shownBeside: Set<String>
     let holding: HoldingRules
@@ -113,6 +115,9 @@ struct CentreLaw: Sendable {
         caseTypes = Set(catalogue.editions.flatMap(\.accountTypes).filter(\.hasCases).map(\.code)).sorted()
         for test in tests {
             for type in test.meant?.types ?? [] { meaningTests[type, default: []].append(test) }
+        }
+        for test in tests where test.isAlwaysNoted && !searchKinds.contains(test.kind) {
+            for type in Set(test.watched + test.probedTypes) { probingTests[type, default: []].append(test) }
         }
     }
 

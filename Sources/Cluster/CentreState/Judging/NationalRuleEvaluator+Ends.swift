@@ -15,10 +15,21 @@ extension NationalRuleEvaluator {
         guard record.isCounted, !plan.evidenceElsewhere.isEmpty || !plan.evidenceByEnds.isEmpty else { return }
         let view = NationalRecordView(apply: apply, asking: record.asking)
         for values in [record.values] + (previous.map { [$0.values] } ?? []) {
-            for test in plan.evidenceElsewhere { try note(test, fitting: values, of: anchor, record, view) }
+            for test in plan.evidenceElsewhere {
+                for end in try ends(test, fitting: values, of: anchor, record, view) { note([test], of: end) }
+            }
             for test in plan.evidenceByEnds {
-                guard let ended = test.reference.flatMap(values.text).flatMap(view.record(named:)) else { continue }
-                try note(test, fitting: ended.values, of: nil, record, view)
+                guard let reference = test.reference, let name = values.text(reference),
+                    let dayField = test.evidence?.endDay, let day = values.day(dayField),
+                    let ended = view.record(named: name)
+                else { continue }
+                for end in try ends(test, fitting: ended.values, of: nil, record, view) where end != anchor {
+                    // The ended record stops being an alternative only for later ends of other records.
+                    guard let other = try view.seen(end)?.record.values, other.text(reference) != name,
+                        let otherDay = other.day(dayField), day < otherDay
+                    else { continue }
+                    note([test], of: end)
+                }
             }
         }
         if let failure = view.failure { throw failure }
@@ -27,23 +38,20 @@ extension NationalRuleEvaluator {
         }
     }
 
+    /// Returns the end cards whose numbers can fit both a record with these values and another record.
+    ///
     /// - Parameters:
     ///   - anchor: the record with these values, if it is known. Most records share no number, and cost one lookup.
     ///   - cause: the new or changed card.
-    private func note(
+    private func ends(
         _ test: NationalTest, fitting values: Values, of anchor: Int64?, _ cause: DescribedRecord,
         _ view: NationalRecordView
-    ) throws {
-        let ends = try test.termsOfEnds(fitting: values, edition: cause.judgingEdition, in: view) { term in
+    ) throws -> [Int64] {
+        let terms = try test.termsOfEnds(fitting: values, edition: cause.judgingEdition, in: view) { term in
             let token = cause.asking.terms.first { $0.term == term }?.token ?? store.blind.token(term.domain, term.text)
             return try apply.values(of: token).contains { Int64($0) != anchor }
         }
-        for term in ends {
-            for end in try apply.values(of: store.blind.token(term.domain, term.text)) {
-                apply.judging.again.insert(
-                    PendingRuleChecks.Key(anchor: Int64(end), code: test.code, path: test.path))
-            }
-        }
+        return try terms.flatMap { try apply.values(of: store.blind.token($0.domain, $0.text)) }.map { Int64($0) }
     }
 }
 

@@ -101,14 +101,14 @@ extension NationalRuleEvaluator {
     }
 
     /// Notes the tests of one of many records. Those of the later records are deferred.
-    private func note(_ tests: [NationalTest], of anchor: Int64, at place: Int) throws {
+    func note(_ tests: [NationalTest], of anchor: Int64, at place: Int) throws {
         guard place >= CentreLimits.awaitingRecords else { return note(tests, of: anchor) }
         for key in Set(tests.map { PendingRuleChecks.Key(anchor: anchor, code: $0.code, path: $0.path) }) {
             try apply.deferredTasks.put(off: key)
         }
     }
 
-    private func note(_ tests: [NationalTest], of anchor: Int64) {
+    func note(_ tests: [NationalTest], of anchor: Int64) {
         for test in tests {
             apply.judging.again.insert(PendingRuleChecks.Key(anchor: anchor, code: test.code, path: test.path))
         }

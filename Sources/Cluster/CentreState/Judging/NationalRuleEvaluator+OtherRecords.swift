@@ -47,8 +47,9 @@ extension NationalRuleEvaluator {
     /// Notes a test for the other records about some subjects.
     private func note(_ test: NationalTest, about subjects: [UInt16: SubjectNumber], except anchor: Int64) throws {
         for subject in try apply.compared(Set(subjects.values)) {
-            for other in try apply.firstRecords(of: test.kind, about: subject) where other != anchor {
-                apply.judging.again.insert(PendingRuleChecks.Key(anchor: other, code: test.code, path: test.path))
+            for (place, other) in try apply.recordsToJudge(of: test.kind, about: subject).enumerated()
+            where other != anchor {
+                try note([test], of: other, at: place)
             }
         }
     }
@@ -80,8 +81,10 @@ extension NationalRuleEvaluator {
             let first = record.accepted.milliseconds + (test.holdsAnything && new == nil ? 0 : 1)
             // A card, such as the decision that joins a case, can concern all cards of a large case.
             let isWide = search.subject == nil && search.kind != test.kind && WrittenNumbers.isNumber(text)
+            let isWhole =
+                isWide || test.seeksDuplicateAmongAll(edition: record.judgingEdition) && WrittenNumbers.isNumber(text)
             view.uncut = RuleLookups(
-                domains: isWide ? [test.kind + "." + path] : [], includesPersons: search.subject != nil)
+                domains: isWhole ? [test.kind + "." + path] : [], includesPersons: search.subject != nil)
             for (place, other) in view.records(kind: test.kind, keyPath: path, text: text).enumerated()
             where (test.isLasting || other.acceptedMilliseconds >= first)
                 && !(test.holdsAnything && other.document == record.document && other.sender == record.sender)
@@ -112,8 +115,12 @@ extension NationalRuleEvaluator {
 
     /// Notes the tests that wait for accounts of these subjects.
     ///
-    /// - Parameter new: card that has just arrived. It has no findings yet.
-    func noteTestsOfAccounts(types: Set<String>, of subjects: Set<SubjectNumber>, except new: Int64? = nil) throws {
+    /// - Parameters:
+    ///   - scopes: changed scopes, if the caller knows them in clear.
+    ///   - new: card that has just arrived. It has no findings yet.
+    func noteTestsOfAccounts(
+        types: Set<String>, of subjects: Set<SubjectNumber>, in scopes: Set<AccountScope> = [], except new: Int64? = nil
+    ) throws {
         for type in types.sorted() {
             guard let kinds = law.watchedTypes[type] else { continue }
             for subject in subjects.sorted() where try mayHaveFindings(kinds, about: subject, except: new) {
@@ -129,7 +136,30 @@ extension NationalRuleEvaluator {
             var cards = first.filter { !law.searchKinds.contains($0.kind) }
             if isOfSearches { cards += try searches(about: subject) }
             for (anchor, kind) in cards { noteLastingTests(of: kind, anchor: anchor, types: types) }
+            guard first.count >= CentreLimits.nationRecords else { continue }
+            try noteLastingTests(ofOpenersOf: scopes)
+            try noteTests(probing: types, about: subject, except: cards.map(\.anchor))
         }
+    }
+
+    /// Notes the tests of the records that opened these scopes. A test can apply only while its own entry is open.
+    private func noteLastingTests(ofOpenersOf scopes: Set<AccountScope>) throws {
+        for scope in scopes where scope.isOfRecord && law.lastingTests[scope.type] != nil {
+            guard let anchor = try apply.known(RecordID(name: String(scope.key.dropFirst())))?.opening.packed,
+                let kind = try apply.standing(anchor)?.kind
+            else { continue }
+            noteLastingTests(of: kind, anchor: anchor, types: [scope.type])
+        }
+    }
+
+    /// Notes the tests of a subject's further cards that read entries of other cards on accounts of these types.
+    private func noteTests(probing types: Set<String>, about subject: SubjectNumber, except noted: [Int64]) throws {
+        let tests = Dictionary(grouping: types.flatMap { law.probingTests[$0] ?? [] }, by: \.kind)
+        if tests.isEmpty { return }
+        let noted = Set(noted)
+        let cards = try apply.kindsOfManyRecords(of: subject)
+            .filter { tests[$0.kind] != nil && !noted.contains($0.anchor) }
+        for (place, card) in cards.enumerated() { try note(tests[card.kind] ?? [], of: card.anchor, at: place) }
     }
 
     /// Returns false if no other card of these kinds is about a subject, so that no finding can wait for its accounts.
@@ -210,11 +240,12 @@ extension NationalRuleEvaluator {
         guard let found = try apply.standing(anchor) else { return }
         let subjects = try apply.persons().members(of: apply.parties(of: anchor).map(\.subject))
         for subject in subjects.sorted() {
-            for other in try apply.firstRecords(of: test.kind, about: subject) where other != anchor {
+            for (place, other) in try apply.recordsToJudge(of: test.kind, about: subject).enumerated()
+            where other != anchor {
                 guard let standing = try apply.standing(other), standing.kind == test.kind,
                     standing.kind != found.kind || standing.number.packed > found.number.packed
                 else { continue }
-                apply.judging.again.insert(PendingRuleChecks.Key(anchor: other, code: test.code, path: test.path))
+                try note([test], of: other, at: place)
             }
         }
     }

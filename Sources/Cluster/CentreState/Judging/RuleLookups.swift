@@ -20,17 +20,39 @@ struct RuleLookups {
 
 extension NationalTest {
     /// Returns the lookups in which an omitted record can reverse a result of the test.
-    func decisiveLookups(hasFired: Bool) -> RuleLookups {
+    func decisiveLookups(hasFired: Bool, edition: Edition) -> RuleLookups {
         let explaining = RuleLookups(domains: Set(explanations.map { $0.kind + "." + $0.key.otherPath }))
         switch probe {
         case .found(let search):
+            if let evidence { return explaining.union(lookups(for: evidence, hasFired: hasFired, edition: edition)) }
             if hasFired { return explaining }
-            // Only the first cards with a key are searched for a duplicate. Otherwise each card would read all others.
-            return search.subject == nil && search.kind == kind ? RuleLookups() : search.lookups
+            // A card that contradicts the first cards with its key gets a finding, so the others need not be read.
+            let isCut = search.subject == nil && search.kind == kind && !seeksDuplicateAmongAll(edition: edition)
+            return isCut ? RuleLookups() : search.lookups
         case .missing(let search): return hasFired ? explaining.union(search.lookups) : RuleLookups()
         case .sumExceeds(let balance): return RuleLookups(domains: [balance.kind + "." + balance.key.otherPath])
         case .countDiffers, .onAccount, .overdue, .whereabouts, .unclear: return RuleLookups()
         }
+    }
+
+    /// True if the test looks for an earlier card with equal fields, and its rule has no key that leads to that card.
+    func seeksDuplicateAmongAll(edition: Edition) -> Bool {
+        guard case .found(let search) = probe, search.isEarlier, search.subject == nil, !search.equal.isEmpty else {
+            return false
+        }
+        return !edition.nationPlan(of: kind).presence.contains { other in
+            guard other.code == code, other.path == path, case .found(let byKey) = other.probe else { return false }
+            return byKey.key != nil && byKey.subject == nil && byKey.equal.isEmpty
+        }
+    }
+
+    /// An omitted record can be another one that an end card fits. An omitted end card can have ended such a record.
+    private func lookups(for evidence: EndEvidence, hasFired: Bool, edition: Edition) -> RuleLookups {
+        guard hasFired else {
+            return RuleLookups(domains: Set(evidence.numbers.map { (referredKind ?? "") + "." + $0.fields.otherPath }))
+        }
+        guard let path = reference.flatMap({ edition.kind(kind)?.field($0)?.path }) else { return RuleLookups() }
+        return RuleLookups(domains: [kind + "." + path])
     }
 }
 
@@ -62,7 +84,8 @@ extension NationalRecordView {
         if cutForAny.isEmpty { return first }
         var needed = RuleLookups()
         for test in tests {
-            let (ifFired, ifSilent) = (test.decisiveLookups(hasFired: true), test.decisiveLookups(hasFired: false))
+            let ifFired = test.decisiveLookups(hasFired: true, edition: edition)
+            let ifSilent = test.decisiveLookups(hasFired: false, edition: edition)
             let both = ifFired.union(ifSilent)
             guard both.overlaps(cutForAny) else { continue }
             cut = RuleLookups()

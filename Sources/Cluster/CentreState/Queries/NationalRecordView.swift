@@ -135,7 +135,9 @@ final class NationalRecordView: NationView {
             if let known = memory.records[subject]?[kind] { return known }
             let isSearch = apply.law.searchKinds.contains(record.kind)
             let person = try cards(about: subject, isSought: isSearch)
-            let (own, isWhole) = (person.anchors[kind] ?? [], !isSearch && uncut.includesPersons)
+            let own = person.anchors[kind] ?? []
+            // Any card can state the death or custody of a sought person.
+            let isWhole = isSearch ? !apply.law.searchKinds.contains(kind) : uncut.includesPersons
             if !isSearch, person.isCut || own.count > CentreLimits.nationRecords { cut.includesPersons = true }
             let before = heldRecords
             let found = own.isEmpty ? [] : try opened(valid(own, kind: kind, newest: isSearch, isWhole: isWhole))

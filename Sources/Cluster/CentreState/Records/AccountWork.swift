@@ -49,7 +49,7 @@ struct AccountWork: ApplyComponent {
             apply.judge.noteLastingTests(of: record.kind.code, anchor: anchor, types: types)
         }
         if known.isEmpty { return }
-        try apply.judge.noteTestsOfAccounts(types: types, of: known, except: isNew ? anchor : nil)
+        try apply.judge.noteTestsOfAccounts(types: types, of: known, in: replaced.scopes, except: isNew ? anchor : nil)
     }
 
     /// Derives the accounts of a stored record again.
@@ -79,7 +79,8 @@ struct AccountWork: ApplyComponent {
             formerScopes: formerScopes)
         for scope in replaced.scopes.sorted() { try derive(scope, only: replaced.parts[scope]) }
         if statements.sets.contains(.present) {
-            try apply.judge.noteTestsOfAccounts(types: Set(replaced.scopes.map(\.type)), of: replaced.subjects)
+            try apply.judge.noteTestsOfAccounts(
+                types: Set(replaced.scopes.map(\.type)), of: replaced.subjects, in: replaced.scopes)
         }
         return (stored, record)
     }
@@ -260,7 +261,10 @@ struct AccountWork: ApplyComponent {
             switch rule.link {
             case .reference(let field, _):
                 for name in named(field) {
-                    if let known = try apply.known(RecordID(name: name)) { earlier.insert(known.opening.packed) }
+                    guard let named = try apply.known(RecordID(name: name))?.opening.packed, !earlier.contains(named)
+                    else { continue }
+                    if hasArrived, try isPreceded(anchor, under: rule, naming: name) { continue }
+                    earlier.insert(named)
                 }
             case .common(let link):
                 for name in named(link.field) {
@@ -274,12 +278,18 @@ struct AccountWork: ApplyComponent {
                 }
             case .alike(let alike):
                 var subjects = subjects
+                var unchanged: Int64?
                 if let reference = alike.reference, rule.kind == record.kind.code {
-                    for name in named(reference.field) {
-                        subjects.formUnion(try self.record(named: name)?.subjects.values.map(\.self) ?? [])
+                    let names = named(reference.field)
+                    for name in names {
+                        guard let target = try self.record(named: name) else { continue }
+                        subjects.formUnion(target.subjects.values)
+                        // This link causes no claim of the record that the card names.
+                        if names.count == 1, hasArrived || previous != nil { unchanged = target.anchor }
                     }
                 }
-                earlier.formUnion(try records(of: alike.kind, about: subjects, in: alike.slot))
+                earlier.formUnion(
+                    try records(of: alike.kind, about: subjects, in: alike.slot).filter { $0 != unchanged })
             case .person, .moved: continue
             }
         }

@@ -31,7 +31,7 @@ struct FollowUpReading {
         case .reference(_, let path): return try cards(of: kind, path, followUp.common)
         case .common(let link):
             guard let name = followUp.common else { return [] }
-            let all = try anchors(of: kind, link.path, name, isWhole: followUp.rule.isCausedByFirstCard)
+            let all = try anchors(of: kind, link.path, name, isWhole: followUp.rule.keyOfFirstCard != nil)
             guard try all.count < Self.manyCards || canCount() else { return [] }
             return try cards(at: all, naming: name)
         case .person(let slot, _):
@@ -66,15 +66,16 @@ struct FollowUpReading {
     /// Returns the cards of a kind that name a record in the field with this path.
     private func cards(of kind: String, _ path: String, _ name: String?) throws -> [FollowUpCard] {
         guard let name else { return [] }
-        return try cards(at: anchors(of: kind, path, name), naming: name)
+        return try cards(at: anchors(of: kind, path, name, isWhole: true), naming: name)
     }
 
-    /// Returns true if a new card cannot cause a claim, because an earlier card with the same number causes it.
+    /// Returns true if a new card cannot cause a claim, because an earlier card with the same name or number does.
     ///
     /// - Precondition: the rule is the first follow-up wherever it occurs, so no other card limits its day.
     func isPreceded(_ anchor: Int64, under rule: AccountRule.FollowUp, naming name: String) throws -> Bool {
-        guard case .common(let link) = rule.link, rule.isCausedByFirstCard else { return false }
+        guard let link = rule.keyOfFirstCard else { return false }
         let all = try anchors(of: rule.kind, link.path, name, isWhole: true)
+        if case .reference = rule.link, all.count < Self.manyCards { return false }
         guard all.contains(anchor) else { return all.count >= IndexLimits.values }
         // The new card can have pushed the cause out of the cards that the index returns.
         guard all.count < IndexLimits.values else { return false }
@@ -86,11 +87,12 @@ struct FollowUpReading {
             return (card.values.day(rule.day) ?? card.context.received, card.stamp)
         }
         guard let own = try time(anchor) else { return false }
-        return try all.contains { other in try time(other).map { $0 < own } ?? false }
+        // Cards mostly arrive in the order of their days, so the last ones decide soonest.
+        return try all.reversed().contains { other in try time(other).map { $0 < own } ?? false }
     }
 
     /// - Parameter isWhole: true for all cards that the index returns, false for the first ones.
-    private func anchors(of kind: String, _ path: String, _ name: String, isWhole: Bool = false) throws -> [Int64] {
+    private func anchors(of kind: String, _ path: String, _ name: String, isWhole: Bool) throws -> [Int64] {
         try values(preparer.blind.token(kind + "." + path, name))
             .prefix(isWhole ? IndexLimits.values : CentreLimits.awaitingRecords).map { Int64($0) }
     }
@@ -124,11 +126,15 @@ struct FollowUpReading {
 }
 
 extension AccountRule.FollowUp {
-    /// True if the earliest fitting card with a common number causes the claims of all records with that number. Later
-    /// cards then derive nothing again (`isPreceded`), so it is affordable to read all cards of a large case.
-    fileprivate var isCausedByFirstCard: Bool {
-        guard case .common(let common) = link else { return false }
-        return common.order == nil && cover == nil
+    /// The linking field of the later cards, if the earliest fitting card with one name or number in it causes all
+    /// claims. Later cards then derive nothing again (`isPreceded`), so it is affordable to read all cards.
+    fileprivate var keyOfFirstCard: (field: FieldNumber, path: String)? {
+        guard cover == nil else { return nil }
+        switch link {
+        case .reference(let field, let path): return (field, path)
+        case .common(let common) where common.order == nil: return (common.field, common.path)
+        case .common, .person, .alike, .moved: return nil
+        }
     }
 }
 
