@@ -115,6 +115,8 @@ struct ListPlaceTests {
         let block = Self.request("block", iin: Self.persons[place].iin, [number])
         let first: PersonalMatterAnswer = try await ask(service, .changePersonal, block)
         try await expectOthersWhole(besides: place, isHidden: true, at: service)
+        let again: PersonalMatterAnswer = try await ask(service, .changePersonal, block)
+        #expect(again.isRepeat && again.matter == first.matter)
         let unblock = Self.request("unblock", matter: first.matter)
         let ended: PersonalMatterAnswer = try await ask(service, .changePersonal, unblock)
         #expect(ended.state == "unblocked")

@@ -124,7 +124,10 @@ package struct CentreExpiredData {
         else { return nil }
         let matters = register.matters(of: data.record)
         let destroyed = matters.filter { $0.state == .destroyed }.flatMap(\.parts)
-        let blocked = matters.first { $0.state == .blocked }.map { Bar.blocked(matter: $0.number) }
+        // A block with this ground is the first half of an interrupted destruction, which the next one completes.
+        let blocked = matters.first { $0.state == .blocked && $0.ground != Self.ground }.map {
+            Bar.blocked(matter: $0.number)
+        }
         let held = matters.first { $0.isHeld(on: today) }.map { Bar.held(matter: $0.number) }
         let disputed = blocked == nil && held == nil ? try claim(of: data.subjects) : nil
         var found = RecordTerm(

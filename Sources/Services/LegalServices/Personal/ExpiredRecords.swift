@@ -5,6 +5,7 @@ import NodeBase
 import Records
 import Replication
 import Storage
+import StoreBase
 
 /// Destruction of data whose storage term has ended. Nothing is destroyed without an act of two officers.
 struct ExpiredRecords {
@@ -12,6 +13,8 @@ struct ExpiredRecords {
     let acts: CentreActs
     let scope: PersonalScope
     let matters: RestrictionOrders
+
+    private var register: PersonalRegister { scope.law.current.personal }
 
     /// Records on one page. Each is read with the other records of its case.
     private static let pageMost = 500
@@ -36,18 +39,26 @@ struct ExpiredRecords {
     func destroyExpired(
         _ request: PersonalChangeRequest, _ caller: Caller
     ) async throws(NodeError) -> PersonalMatterAnswer {
-        guard request.matter == nil, request.iin == nil, request.bin == nil,
-            (1...Limits.expiredRecords).contains(request.records.count)
-        else {
+        guard Self.namesOnlyRecords(request) else {
             throw NodeError(
                 .invalid,
                 "A destruction by term names 1 to \(Limits.expiredRecords) records and nothing else. "
                     + "Nothing was changed.",
                 remedy: "Give numbers as `esep personal expired` prints them.", field: "records")
         }
-        try requireExpired(try scope.lines(about: nil, in: request.records))
+        var lines = try scope.lines(about: nil, in: request.records)
+        try requireExpired(lines)
         var request = request
         request.ground = CentreExpiredData.ground
+        for matter in try interruptedMatters(within: lines) {
+            var destruction = request
+            destruction.matter = UInt64(matter.number)
+            let answer = try await matters.go(on: .destroy, destruction, caller)
+            let (parts, register) = (Set(matter.parts), register)
+            lines.removeAll { $0.parts.allSatisfy { parts.contains($0) || register.isDestroyed($0) } }
+            if lines.isEmpty { return answer }
+            request.records = lines.map { ConfirmedNumber($0.confirmed).text }
+        }
         var blocked = try await matters.begin(.block, request, caller)
         guard !request.isDryRun else {
             (blocked.state, blocked.due) = (PersonalRegister.State.destroyed.rawValue, nil)
@@ -59,6 +70,41 @@ struct ExpiredRecords {
         } catch {
             throw .onlyBlocked(blocked.matter, error)
         }
+    }
+
+    /// Returns the blocks that interrupted destructions have left, if they concern only these records.
+    private func interruptedMatters(
+        within lines: [CentrePersonalData.Line]
+    ) throws(NodeError) -> [PersonalRegister.Matter] {
+        let (named, records) = (Set(lines.map(\.anchor)), Set(lines.map(\.record)))
+        var found: [PersonalRegister.Matter] = []
+        for matter in register.blocked where matter.ground == CentreExpiredData.ground {
+            guard !records.isDisjoint(with: matter.parts.map(\.record)) else { continue }
+            if named.isSuperset(of: try scope.lines(of: matter).map(\.anchor)) { found.append(matter) }
+        }
+        return found
+    }
+
+    /// Returns the last matter of the request's order, if that order has destroyed the data of all named records.
+    func repeatedDestruction(_ request: PersonalChangeRequest) throws(NodeError) -> PersonalMatterAnswer? {
+        guard request.verb == "destroy", Self.namesOnlyRecords(request) else { return nil }
+        let register = register
+        var numbers: [UInt32] = []
+        for line in try scope.lines(about: nil, in: request.records) {
+            let matter = register.matters(of: line.record).last { matter in
+                matter.state == .destroyed && matter.ground == CentreExpiredData.ground
+                    && matter.act.number == request.act.number && !Set(line.parts).isDisjoint(with: matter.parts)
+            }
+            guard let matter, line.parts.allSatisfy(register.isDestroyed) else { return nil }
+            numbers.append(matter.number)
+        }
+        guard let last = numbers.max() else { return nil }
+        return try matters.answers.status(of: UInt64(last))
+    }
+
+    private static func namesOnlyRecords(_ request: PersonalChangeRequest) -> Bool {
+        request.matter == nil && request.iin == nil && request.bin == nil
+            && (1...Limits.expiredRecords).contains(request.records.count)
     }
 
     /// Throws if a record has not expired, or if something bars the destruction of its data.

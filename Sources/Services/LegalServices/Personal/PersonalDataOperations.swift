@@ -50,7 +50,9 @@ package struct PersonalDataOperations {
             case .correct: return .value(try await matters.correct(request, call.caller))
             }
         }
-        handlers.repeats[.changePersonal] = { call throws(NodeError) in try matters.repeatedDestruction(call.request())
+        handlers.repeats[.changePersonal] = { call throws(NodeError) in
+            let request: PersonalChangeRequest = try call.request()
+            return try request.isExpired ? expiry.repeatedDestruction(request) : matters.repeatedDestruction(request)
         }
         handlers[.holdPersonal] = { call throws(NodeError) in
             let request: PersonalChangeRequest = try call.request()

@@ -61,10 +61,10 @@ package struct RestrictionOrders {
         let until = try request.until.map { text throws(NodeError) in try Day(text, of: "until") }
         let act = PersonalAct(
             verb, number: register.next, parts: parts, ground: ground, day: SystemClock.today, until: until)
-        if kept.isEmpty, let earlier = register.matter(begunBy: act, order: request.act.number) {
+        let rewritten = kept.sorted { $0.key < $1.key }.map(\.value)
+        if let earlier = register.matter(begunBy: act, after: rewritten, order: request.act.number) {
             return try await confirmedRepeat(of: earlier)
         }
-        let rewritten = kept.sorted { $0.key < $1.key }.map(\.value)
         // Records that do not describe the person do not state the names that the act must leave out.
         let named = lines.contains(where: \.isTextOnly) ? lines + (person?.lines ?? []) : lines
         return try await commit(act, request, about: named, after: rewritten, caller)
@@ -126,8 +126,7 @@ package struct RestrictionOrders {
 
     /// Returns the matter if the request repeats its destruction, which then needs no second officer again.
     func repeatedDestruction(_ request: PersonalChangeRequest) throws(NodeError) -> PersonalMatterAnswer? {
-        guard request.verb == "destroy", !request.isExpired,
-            let number = request.matter.flatMap({ UInt32(exactly: $0) }),
+        guard request.verb == "destroy", let number = request.matter.flatMap({ UInt32(exactly: $0) }),
             register.matters[number]?.hasEnded(by: .destroy, order: request.act.number) == true
         else { return nil }
         return try answers.status(of: request.matter)
@@ -151,6 +150,9 @@ package struct RestrictionOrders {
         let parts = rewritten.replaced.filter { !register.isDestroyed($0) }
         let act = PersonalAct(
             .block, number: register.next, parts: parts, ground: try ground(of: request), day: SystemClock.today)
+        if let earlier = register.matter(begunBy: act, after: [rewritten], order: request.act.number) {
+            return try await confirmedRepeat(of: earlier)
+        }
         let lines = try scope.lines(about: nil, in: request.records)
         return try await commit(act, request, about: lines, after: [rewritten], caller)
     }
@@ -213,13 +215,21 @@ package struct RestrictionOrders {
 
 extension PersonalRegister {
     /// Returns the block or hold in force that this order has begun for the same data, ground and term.
-    fileprivate func matter(begunBy act: PersonalAct, order: String) -> Matter? {
-        guard let record = act.parts.first?.record else { return nil }
-        let state: State = act.verb == .hold ? .held : .blocked
-        return matters(of: record).first {
-            $0.state == state && $0.begun.number == order && $0.ground == act.ground && $0.until == act.until
-                && Set($0.parts) == Set(act.parts)
+    ///
+    /// - Parameter corrections: corrections that would be stored before the act. The record must have their values. The
+    ///   former values may be destroyed by now.
+    fileprivate func matter(begunBy act: PersonalAct, after corrections: [RewrittenParts], order: String) -> Matter? {
+        guard let record = act.parts.first?.record, corrections.allSatisfy({ $0.unchanged != nil }) else { return nil }
+        let ofOrder = matters(of: record).filter {
+            $0.begun.number == order && $0.ground == act.ground && $0.until == act.until
         }
+        guard !corrections.isEmpty else {
+            let state: State = act.verb == .hold ? .held : .blocked
+            return ofOrder.first { $0.state == state && Set($0.parts) == Set(act.parts) }
+        }
+        // The blocks that the earlier request has written are not part of its matter.
+        let former = Set(act.parts).subtracting(corrections.flatMap { $0.unchanged ?? [] })
+        return ofOrder.last { $0.isClosed && former.isSubset(of: $0.parts) }
     }
 }
 

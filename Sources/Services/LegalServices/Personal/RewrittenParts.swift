@@ -13,6 +13,9 @@ struct RewrittenParts {
     let replaced: [PersonalAct.Part]
     /// The correction, ready to be stored.
     let drafted: Drafter.Drafted
+    /// The blocks of `replaced` that the record's last correction has written, if this correction changes no value.
+    /// They hold only present values. Nil if a value changes.
+    let unchanged: [PersonalAct.Part]?
 }
 
 /// Maker of such corrections.
@@ -48,7 +51,7 @@ struct PartRewriting {
         return slots.union([0])
     }
 
-    /// Adds all values of the slots to the changes of a correction. Returns the changes and the slots.
+    /// Appends all values of the slots to the changes of a correction. Returns the changes and the slots.
     func complete(_ changes: [FieldChange]) throws(NodeError) -> (changes: [FieldChange], slots: Set<UInt16>) {
         let slots = try wanted(changes)
         var whole = changes + restored
@@ -75,6 +78,30 @@ struct PartRewriting {
             }
         }
         return (whole, slots)
+    }
+
+    /// Returns true if the record has the values that a correction would give it.
+    func isInEffect(_ correction: CheckedDocument) -> Bool {
+        let shown = record.merged
+        let values = shown.shownValues
+        return Set(correction.applied(to: values)) == Set(values)
+            && !correction.changes.contains { shown[$0.field]?.isDiscrepancy == true }
+    }
+
+    /// Returns the changes of a correction without the replacements in sets that an interrupted request has stored. The
+    /// removal of an absent element would be refused, and the former element could then never be blocked.
+    func outstandingChanges(of correction: CheckedDocument) -> [FieldChange] {
+        guard isInEffect(correction) else { return correction.changes }
+        let present = Set(record.merged.shownValues)
+        let written = record.documents.flatMap { $0.entry.writes + $0.openedWrites }
+        var fields: Set<FieldNumber> = []
+        for case .remove(let field, let value) in correction.changes {
+            guard !present.contains(FieldValue(field: field, value: value)),
+                written.contains(where: { $0.field == field && $0.value == value })
+            else { return correction.changes }
+            fields.insert(field)
+        }
+        return correction.changes.filter { !fields.contains($0.field) }
     }
 
     /// Elements that each person of a list has replaced.
@@ -140,12 +167,16 @@ extension DocumentService {
             case .success(let checked):
                 var document = checked.resolvingLists(in: record.view)
                 let (changes, slots) = try rewriting.complete(document.changes)
-                document.changes = changes
+                document.changes = rewriting.outstandingChanges(of: document) + changes[document.changes.count...]
                 let drafted = drafter.correct(
                     document, target: amendment.target, record: record, earlier: rewriting.replacedPersons,
                     opening: amendment.record.documents[0].at, onlyNames: rewriting.slots != nil)
                 if case .refused(let problems) = drafted { throw .refusedCorrection(problems) }
-                return RewrittenParts(replaced: rewriting.replaced(slots, by: changes), drafted: drafted)
+                let replaced = rewriting.replaced(slots, by: changes)
+                let last = amendment.record.documents.last.flatMap { $0.entry.act.opens ? nil : $0.at }
+                let latest = last.map { at in replaced.filter { $0.scope == .entry(at) } } ?? []
+                return RewrittenParts(
+                    replaced: replaced, drafted: drafted, unchanged: rewriting.isInEffect(document) ? latest : nil)
             }
         }
     }
