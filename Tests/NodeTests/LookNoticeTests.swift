@@ -139,6 +139,7 @@ struct LookNoticeTests {
         _ = try await Self.change("release", notice, at: service)
         _ = try await Self.change("take", notice, at: service)
         _ = try await Self.change("confirm", notice, at: service)
+        #expect(try await Self.answer("confirm", notice, at: service).isRepeat)
         #expect(try stored.addressees(in: kept).all == [] && service.store.erasures.last() == erased + 1)
         let left = try OutboxAnswer(json: await service.ask(ServiceCall(.listOutbox, caller: Self.officer)))
         #expect(left.messages.isEmpty, "\(left)")

@@ -110,6 +110,7 @@ struct StandingDecisionTests {
         for decision in ["link", "unlink"] {
             let request = PersonDecisionRequest(first: first, second: second, decision: decision, basis: "order 2")
             try await ask(.decidePersons, request.bytes)
+            #expect(try DecisionAnswer(json: await ask(.decidePersons, request.bytes)).isRepeat)
             try await expectLapse(.person, cards: [])
         }
     }

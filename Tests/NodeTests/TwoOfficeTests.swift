@@ -38,6 +38,8 @@ struct TwoOfficeTests {
             let join = RecordJoinRequest(number: numbers[0], other: numbers[1], basis: "order 1")
             _ = try await nodes.service.handlers.answerSkippingDamage(
                 ServiceCall(.joinRecords, body: join.bytes, caller: officer))
+            let again = try await nodes.service.ask(ServiceCall(.joinRecords, body: join.bytes, caller: officer))
+            #expect(try DecisionAnswer(json: again).isRepeat)
         }
         for line in try await nodes.service.records(RecordFilter(limit: 9)).records {
             let stored = try #require(try nodes.service.store.records.find(line.provisional))

@@ -83,6 +83,7 @@ extension ProcessTests {
             #expect(try seat.run(["officer", "suspend", "b.unknown"] + act).errors.contains("knows no officer"))
             _ = try seat.done(["officer", "suspend", "a.serikova"] + act)
             _ = try seat.done(["officer", "resume", "a.serikova"] + act)
+            #expect(try seat.done(["officer", "resume", "a.serikova"] + act).errors.contains("in effect already"))
             #expect(try office.ask("GET", "/v1/records", session: session).status == 401, "no session comes back")
             _ = try seat.done(["officer", "suspend", "a.serikova"] + act)
             #expect(try office.signIn("a.serikova", first).status == 401)

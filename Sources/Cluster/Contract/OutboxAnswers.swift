@@ -22,7 +22,7 @@ package struct OutboxRequest: PlainRequest, DescribedValue {
 }
 
 /// Messages of the centre to persons and bodies outside that nobody has confirmed yet.
-package struct OutboxAnswer: PlainAnswer, DescribedValue {
+package struct OutboxAnswer: PlainAnswer, DescribedValue, RepeatableAnswer {
     package static let schema = Schema("Outbox", Self.self)
 
     package struct Message: PlainAnswer {
@@ -71,6 +71,7 @@ package struct OutboxAnswer: PlainAnswer, DescribedValue {
     }
 
     package var messages: [Message]
+    @OptionalMember package var isRepeat: Bool = false
 
     package init(messages: [Message]) {
         self.messages = messages

@@ -87,13 +87,14 @@ package struct CardPartRequest: PlainRequest, DescribedValue {
 }
 
 /// Answer to an act of the centre after its commit.
-package struct DecisionAnswer: PlainAnswer, DescribedValue {
+package struct DecisionAnswer: PlainAnswer, DescribedValue, RepeatableAnswer {
     package static let schema = Schema("Decision", Self.self)
 
     /// Always true.
     private var recorded = true
     /// Links that still join two subjects after the link between them was undone.
     @OptionalMember package var joinedBy: [SubjectPair]
+    @OptionalMember package var isRepeat: Bool = false
 
     package init(joinedBy: [SubjectPair] = []) {
         self.joinedBy = joinedBy

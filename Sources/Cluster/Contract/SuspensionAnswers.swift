@@ -18,7 +18,7 @@ package struct SuspensionRequest: PlainRequest, DescribedValue {
 }
 
 /// State of a login at one node after a `SuspensionRequest`.
-package struct SuspensionAnswer: PlainAnswer, DescribedValue {
+package struct SuspensionAnswer: PlainAnswer, DescribedValue, RepeatableAnswer {
     package static let schema = Schema("Suspension", Self.self)
 
     package var login: String
@@ -27,6 +27,7 @@ package struct SuspensionAnswer: PlainAnswer, DescribedValue {
     package var isDisabled: Bool
     /// Other nodes of the territory. The request has changed nothing there.
     package var otherNodes: [String]
+    @OptionalMember package var isRepeat: Bool = false
 
     package init(login: String, isSuspended: Bool, isDisabled: Bool, otherNodes: [String]) {
         self.login = login

@@ -42,13 +42,16 @@ package struct OfficerSuspension: Sendable {
         let what = "\(login), act \(act.number) of \(act.date.text)"
         let line = Caller(officer: caller.officer, basis: act.basis, purpose: what)
         try line.requireJournalable()
-        switch request.verb {
-        case .suspend: try await suspend(login, line)
-        case .resume: try await resume(login, line)
-        }
-        return SuspensionAnswer(
+        var answer = SuspensionAnswer(
             login: login, isSuspended: request.verb == .suspend, isDisabled: officer.isDisabled,
             otherNodes: node.formers.filter { $0.kind == .partner }.map(\.name))
+        switch request.verb {
+        // A repeat writes the audit log entry that an interruption can have lost.
+        case .suspend: try await suspend(login, line)
+        case .resume where desk.suspended.contains(login): try await resume(login, line)
+        case .resume: answer.isRepeat = true
+        }
+        return answer
     }
 
     /// Ends the access before it writes the journal, because a read-only node must shut an officer out, too.
@@ -69,11 +72,6 @@ package struct OfficerSuspension: Sendable {
     }
 
     private func resume(_ login: String, _ line: Caller) async throws(NodeError) {
-        guard desk.suspended.contains(login) else {
-            throw NodeError(
-                .conflict, "\(login) is not suspended at this node. Nothing was changed.",
-                remedy: "See `esep officer list`.", field: "login")
-        }
         try await desk.parts.journal.write("officer.resumed", line)
         try desk.state.withLock { state throws(NodeError) in
             try NodeError.translated(node.keyring.remove(Self.prefix + login))

@@ -39,6 +39,34 @@ extension PersonOperations {
             try await part(request, caller: call.caller.giving(request.basis))
             return .value(DecisionAnswer())
         }
+        handlers.repeats[.decidePersons] = { call throws(NodeError) in
+            try call.caller.requireNation()
+            return try await isInEffect(call.request(), call.caller) ? DecisionAnswer() : nil
+        }
+        handlers.repeats[.joinRecords] = { call throws(NodeError) in
+            try call.caller.requireNation()
+            let request: RecordJoinRequest = try call.request()
+            guard ConfirmedNumber(request.number)?.number != ConfirmedNumber(request.other)?.number else { return nil }
+            return try serial(request.number) == serial(request.other) ? DecisionAnswer() : nil
+        }
+    }
+
+    /// Returns true if an official has decided the same about these subjects. Only a trial shows this, because the same
+    /// decision can also answer a new question about them.
+    private func isInEffect(_ request: PersonDecisionRequest, _ caller: Caller) async throws(NodeError) -> Bool {
+        guard request.first != request.second else { return false }
+        let bond = SubjectBonds.Bond(SubjectNumber(request.first), SubjectNumber(request.second))
+        let act: SubjectAct = request.decision == "link" ? .link(bond) : .unlink(bond)
+        let entry = try acts.access(act.action, act.subjects, at: 0, terms: "", caller.giving(request.basis))
+        switch try await acts.dryRun([.access(entry)]).first {
+        case .refused("linked", _)?: return true
+        case .refused("not-linked", _)?:
+            // The same code refuses two numbers of one subject.
+            return try NodeError.translating { () throws(StorageError) in
+                try store.subjects.subject(bond.first).number != store.subjects.subject(bond.second).number
+            }
+        default: return false
+        }
     }
 
     func decide(_ decision: PersonDecision, caller: Caller) async throws(NodeError) -> DecisionAnswer {

@@ -87,7 +87,7 @@ package struct Outbox {
         return ListPage(OutboxAnswer(messages: messages).json, next: next?.text)
     }
 
-    private func change(_ verb: Verb, _ ids: [String], _ caller: Caller) async throws(NodeError) -> OutboxAnswer {
+    private func change(_ verb: Verb, _ requested: [String], _ caller: Caller) async throws(NodeError) -> OutboxAnswer {
         guard verb == .take || caller.basis.isReason else {
             throw NodeError(
                 .invalid, "The proof of the delivery, or the decision on the disclosure, is missing. Nothing was done.",
@@ -98,6 +98,14 @@ package struct Outbox {
         // Earlier changes count only after this node has applied their journal entries.
         let position = try await acts.confirmedReadIndex()
         let noted = try noted()
+        // An interrupted request can have confirmed messages, which are no longer in the outbox.
+        let confirmed = verb == .confirm ? noted[.confirm] ?? [] : []
+        let ids = requested.filter { !confirmed.contains($0) }
+        if ids.isEmpty, !requested.isEmpty {
+            var answer = OutboxAnswer(messages: [])
+            answer.isRepeat = true
+            return answer
+        }
         let causes = try causes(noted)
         var known = Set(causes.map(\.id))
         for look in verb == .release ? Self.indexes(Self.look, in: ids) : [] where look > 0 {
