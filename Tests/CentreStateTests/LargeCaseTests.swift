@@ -64,6 +64,111 @@ struct LargeCaseTests {
         #expect(try centre.fixture.store.check.accounts().differences == [])
     }
 
+    private func recordReads(_ centre: StoryCentre) throws -> Int64 {
+        let sum = """
+            SELECT sum(run) FROM sqlite_stmt
+            WHERE sql LIKE '%day, first_number, high, low,%' AND sql NOT LIKE '%sqlite_stmt%'
+            """
+        return try centre.fixture.store.file.transaction(synced: false) { try $0.row(sum) { $0.integer(0) } ?? 0 }
+    }
+
+    enum Followed: CaseIterable {
+        case notice, fine, missingPerson, missingPersonWithHeldEnds
+
+        var opening: StoryCard {
+            let (person, day) = (LargeCaseTests.namesake(0), "2025-03-03")
+            let missing = ["case_no": "75-1", "missing_kind": "MISS", "last_seen_at": day, "doc_date": day]
+            return switch self {
+            case .notice: .search("S", person)
+            case .fine: StoryCard("AD-1", "S", person, ["case_no": "75-1", "outcome": "FINE", "in_force": day])
+            case .missingPerson, .missingPersonWithHeldEnds: StoryCard("MS-1", "S", person, missing)
+            }
+        }
+
+        func follower(_ name: String, on day: String = "2025-09-01") -> StoryCard {
+            let found = ["start_ref": "MVD/S", "case_no": "75-1", "outcome": "FOUND-A", "date": day]
+            let paid = ["decision_ref": "MVD/S", "case_no": "75-1", "state": "PAID", "due": "2025-10-01", "paid": day]
+            return switch self {
+            case .notice: .end(name, of: "S", "DETAINED", on: day)
+            case .fine: StoryCard("AD-2", name, nil, paid)
+            case .missingPerson: StoryCard("MS-2", name, nil, found)
+            case .missingPersonWithHeldEnds: StoryCard("MS-2", name, nil, found.merging(["case_no": "75-9"]) { $1 })
+            }
+        }
+    }
+
+    @Test(arguments: Followed.allCases) func aFurtherFollowerReadsNoEarlierOnes(followed: Followed) throws {
+        let centre = try StoryCentre(.asWritten, [followed.opening])
+        var reads: [Int64] = []
+        for place in 0..<30 {
+            let before = try recordReads(centre)
+            try centre.send(followed.follower("F\(place)"))
+            reads.append(try recordReads(centre) - before)
+        }
+        #expect(reads[25..<30].sorted()[2] <= reads[5..<10].sorted()[2], "\(reads)")
+        try centre.send(followed.follower("early", on: "2025-06-02"))
+        #expect(try centre.fixture.store.check.accounts().differences == [])
+        let before = try recordReads(centre)
+        try centre.cancel("early")
+        #expect(try recordReads(centre) > before)
+        #expect(try centre.fixture.store.check.accounts().differences == [])
+    }
+
+    @Test func aPaymentAfterManyRemindersCounts() throws {
+        let unpaid = ["decision_ref": "MVD/S", "case_no": "75-1", "state": "UNPAID", "due": "2025-08-01"]
+        let reminders = (0..<260).map { StoryCard("AD-2", "U\($0)", nil, unpaid) }
+        let centre = try StoryCentre(.asWritten, [Followed.fine.opening] + reminders + [Followed.fine.follower("P")])
+        #expect(try centre.entry("6", of: "S").until?.text == "2026-09-01")
+    }
+
+    /// The first notices began on another day, so the end card cannot mean them.
+    @Test func anEndThatFitsALateAccompliceIsHeld() throws {
+        let others = (0..<66).map { place in
+            let birth = Day(year: 1950, month: 1, day: 2).adding(days: 40 * place).text
+            let other = StatedPerson("Омаров Ерлан", birth: birth, paper: "CD\(1_000_000 + 1_111 * place)")
+            return StoryCard.search("N\(place)", other, from: "2025-02-03")
+        }
+        var end = StoryCard.end("E", of: "W1", "DETAINED", on: "2025-09-01")
+        end.fields.append(("started", .day(Day(year: 2025, month: 3, day: 3))))
+        let centre = try StoryCentre(
+            .asWritten, others + [.search("W1", Self.namesake(0)), .search("W2", Self.person(1)), end])
+        #expect(try centre.findings("R360") == ["R360 E"])
+        try centre.cancel("W2")
+        #expect(try centre.findings("R360") == [])
+    }
+
+    @Test func theDuplicateOfALateCardIsFound() throws {
+        let cards = (Array(0..<67) + [66]).enumerated().map { place, days in
+            let day = Day(year: 2025, month: 1, day: 10).adding(days: days).text
+            return StoryCard("CF-1", "C\(place)", nil, ["asset_no": "17", "amount_kind": "CONF", "date": day])
+        }
+        #expect(try StoryCentre(.asWritten, cards).findings("V230") == ["V230 C67"])
+    }
+
+    @Test func manyLaterCardsHideNoDeath() throws {
+        let person = Self.namesake(0)
+        let dead = StoryCard.suspect("D", person, in: "10-7", on: "2025-06-09", ["person.death.date": "2025-06-02"])
+        let later = (0..<66).map { StoryCard.suspect("P\($0)", person, in: "20-\($0 + 1)") }
+        let centre = try StoryCentre(.asWritten, [dead] + later + [.search("W", person)])
+        #expect(try centre.findings("V405") == ["V405 W"])
+    }
+
+    @Test(arguments: ["R318", "R345"]) func aLateCardConcernsEveryDebtOfItsPerson(code: String) throws {
+        let person = Self.namesake(0)
+        let debts = (0..<70).map { place in
+            StoryCard(
+                "ED-1", "D\(place)", person,
+                [
+                    "enforcement_no": "7-\(place + 1)", "decision_ref": "MVD/absent", "category": "STATE",
+                    "act_date": "2025-02-03", "opened": "2025-03-03",
+                ])
+        }
+        let centre = try StoryCentre(.asWritten, [.suspect("P", person)] + debts)
+        let amnesty = StoryCard("CT-2", "A", person, ["case_no": "75-1", "event": "AMNESTY", "date": "2025-06-02"])
+        try centre.send(code == "R318" ? .decision("T", person) : amnesty)
+        #expect(try centre.fixture.store.findings.list(.init(code: code, isOpen: true)).count == 70)
+    }
+
     /// Decisions without the paper mean a suspect who is another person for the nation.
     @Test(arguments: Sweep.seeds(2, of: 1...6)) func aLargeCaseEqualsItsDerivationFromScratch(seed: UInt64) throws {
         var dice = Dice(seed: seed)

@@ -127,6 +127,11 @@ class Aggregates:
         cards = (self.card(kind, case, person, parents) for person in self.persons for kind in kinds)
         return {"": self.cost_of_cards(cards, size)}
 
+    def pairs(self, kind: str, size: int) -> dict[str, float]:
+        """Gives each new person a card that refers to a card of its own. These are registered before the timing."""
+        case = self.b.unique("case")
+        return {"": self.cost_of_cards((self.card(kind, case, person, {}) for person in self.persons), size)}
+
     def person(self, kind: str, size: int) -> dict[str, float]:
         person = next(self.persons)
         return {"": self.cost_of_cards((self.card(kind, self.b.unique("case"), person, {}) for _ in count()), size)}
@@ -143,6 +148,7 @@ class Aggregates:
         found: dict[str, Scenario] = {}
         found |= {f"record: corrections of {kind}": partial(self.record, kind) for kind in ("WN-1", "CR-1")}
         found |= {f"case: cards {kind}": partial(self.case, [kind]) for kind in kinds}
+        found |= {f"case: pairs with {kind}": partial(self.pairs, kind) for kind in ("WN-2", "AD-2")}
         found["case: all kinds"] = partial(self.case, kinds)
         found |= {f"person: cards {kind}": partial(self.person, kind) for kind in ("AD-1", "WN-1")}
         found |= {f"person: namesakes in {kind}": partial(self.namesakes, kind) for kind in ("AD-1", "WN-1")}
