@@ -71,8 +71,9 @@ final class NoticeDescriptions: Sendable {
     func isArmed(_ person: WatchedPerson, on day: Day) -> Bool? { current(person, on: day)?.isArmed }
 
     func store(_ described: DescribedNotices, of person: WatchedPerson, on day: Day) {
+        let entries = Dictionary(described.entries.map { ($0.place, $0.entry) }) { first, _ in first }
         let notices = person.notices.enumerated().map { place, notice in
-            let plain = described.entries.first { $0.place == place }?.entry.json.bytes() ?? []
+            let plain = entries[place]?.json.bytes() ?? []
             let packed = LZ4Block.compress(plain, dictionary: Self.dictionary)
             // The copy drops the unused capacity.
             return Packed(

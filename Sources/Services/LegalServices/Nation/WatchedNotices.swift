@@ -67,8 +67,7 @@ struct WatchedNotices {
 
     /// Follows the watch list until the task is cancelled: drops outdated descriptions, and prepares the new ones.
     func tend() async {
-        var pending: [WatchedPerson.Key] = []
-        var queued: Set<WatchedPerson.Key> = []
+        var queue = DescriptionQueue(at: .now)
         var (day, lacksAll) = (SystemClock.today, true)
         while !Task.isCancelled {
             let (started, today) = (ContinuousClock.now, SystemClock.today)
@@ -78,21 +77,20 @@ struct WatchedNotices {
             let changed = store.watch.isLoaded ? store.watch.takeChanged() : nil
             cache.remove(today == day ? changed : nil)
             (lacksAll, day) = (lacksAll || changed == nil || today != day, today)
-            pending += (changed ?? []).filter { queued.insert($0).inserted }
+            queue.note(changed: changed ?? [], at: started)
             if store.watch.isLoaded {
                 if lacksAll, let all = try? store.watch.read({ $0.persons.map(\.key) as [WatchedPerson.Key] }) {
-                    (pending, queued, lacksAll) = (all, Set(all), false)
+                    queue.replace(by: all)
+                    lacksAll = false
                 }
                 for _ in 0..<Self.step {
-                    guard let key = pending.popLast() else { break }
-                    queued.remove(key)
+                    guard let key = queue.next() else { break }
                     // After a failure, the check that needs the notice reads it, and reports the error.
                     if let person = try? store.watch.read({ $0[key] }) { _ = try? isArmed(person, on: today) }
                 }
             }
-            let isBusy = !pending.isEmpty && store.watch.isLoaded
-            if pending.isEmpty { (pending, queued) = ([], []) }
-            // The pause leaves three quarters of the time to other work, also if one large person keeps changing.
+            let isBusy = queue.hasDue && store.watch.isLoaded
+            // The pause leaves three quarters of the time to other work.
             let pause: Duration = min(.seconds(1), (ContinuousClock.now - started) * 3)
             try? await Task.sleep(for: isBusy ? pause : max(pause, .milliseconds(200)))
         }
