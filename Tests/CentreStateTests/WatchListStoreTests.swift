@@ -5,6 +5,7 @@ import Records
 import Roles
 import Storage
 import StoreBase
+import Synchronization
 import TestSupport
 import Testing
 import Wire
@@ -84,6 +85,36 @@ import Wire
         #expect(try versions() == before && store.watch.takeChanged() == [])
         try centre.send(StoryCard("CR-1", "C1", nil, ["registration_no": "7", "case_no": "75-1"]))
         #expect(try versions() != before && store.watch.takeChanged()?.count == 1)
+    }
+
+    /// The suite's oracle compares each state with a reading that reuses nothing.
+    @Test func aFurtherNoticeOpensNoOtherNoticeOfItsPerson() throws {
+        for place in 2...18 { try centre.send(.search("W\(place)", Self.asel, in: "75-\(place)")) }
+        let known = try #require(store.watchMemory.upkeep.withLock { $0.stated.values.first })
+        try centre.send(.search("W19", Self.asel, in: "75-19"))
+        let notices = try store.watch.read { $0.persons.flatMap(\.notices) }
+        let scope = try #require(notices.first).scope
+        func read(_ known: [WatchedCards.Party: WatchedCards.Stated]) throws -> (opened: Int, inputs: Set<Int>) {
+            let cards = OpenedCards()
+            let inputs = try OpenedCards.$current.withValue(cards) {
+                try store.file.read { connection in
+                    let reading = try WatchReading(store, connection)
+                    return try reading.searches(in: scope).flatMap {
+                        try reading.entry(of: $0, version: 0, known: known).inputs
+                    }
+                }
+            }
+            return (cards.counts.decrypted, Set(inputs))
+        }
+        let (fresh, further) = (try read([:]), try read(known))
+        #expect(notices.count == 19 && fresh.opened == 19)
+        // The grounds of a remark can open a card, too.
+        #expect(further.opened <= 3 && further.inputs == fresh.inputs)
+
+        try centre.correct("W5", to: StatedPerson("Серикова Асель Маратовна", birth: "1985-07-07", iin: Self.iin))
+        #expect(try statements().contains { $0.hasPrefix("notice") && $0.contains("Серикова") })
+        try centre.cancel("W5")
+        #expect(try statements().count == 18)
     }
 
     @Test func aTrialLeavesNoTrace() throws {

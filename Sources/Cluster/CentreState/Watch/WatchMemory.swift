@@ -37,7 +37,7 @@ final class WatchMemory: Sendable {
     struct Upkeep {
         var dependents = WatchDependents()
         /// `WatchEntry.stated` of the persons who have it.
-        var stated: [WatchedPerson.Key: [WatchedCards.Party: [PartyIdentity]]] = [:]
+        var stated: [WatchedPerson.Key: [WatchedCards.Party: WatchedCards.Stated]] = [:]
         /// Next scope to load in each unfinished register. Nil until a load begins, and transactions leave the list
         /// alone until then.
         var starts: [AccountScope]?

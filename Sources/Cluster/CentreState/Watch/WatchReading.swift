@@ -12,7 +12,7 @@ struct WatchEntry: Sendable {
     var inputs: [Int]
     var unreadCards: Int
     /// Statements by card, for a person whose cards are too many to open again after each change.
-    var stated: [WatchedCards.Party: [PartyIdentity]]?
+    var stated: [WatchedCards.Party: WatchedCards.Stated]?
 }
 
 /// Reads watched persons from one snapshot of the store.
@@ -78,23 +78,31 @@ struct WatchReading {
     ///
     /// - Parameter known: `WatchEntry.stated` of the last reading.
     func entry(
-        of search: Search, version: UInt64, known: [WatchedCards.Party: [PartyIdentity]] = [:]
+        of search: Search, version: UInt64, known: [WatchedCards.Party: WatchedCards.Stated] = [:]
     ) throws -> WatchEntry {
         var cards = WatchedCards(CentreReading(store: store, connection: connection), preparer, known: known)
         var (statements, inputs) = (DistinctStatements(), Set<WatchInput>())
         let members = try search.account.subject.map { try persons.members(of: $0).sorted() } ?? []
         let accounts = members.isEmpty ? [search.account] : try openSearches(of: members)
         let parties = try members.flatMap { try cards.parties(of: $0) }
-        var own: [WatchedCards.Party] = []
+        let partiesByCard = Dictionary(grouping: parties, by: \.anchor)
+        var own: Set<WatchedCards.Party> = []
         for (place, account) in accounts.enumerated() {
             let (stating, all) = try records(of: account)
             inputs.formUnion(try self.inputs(of: account, restingOn: all))
             var (present, slots): ([PartyIdentity], [(card: WatchedCards.Card, slot: UInt16)]) = ([], [])
             for anchor in stating {
+                let described = partiesByCard[anchor] ?? []
+                // A further notice must not open all other notices of its person again.
+                if described.count == 1, let notice = try cards.plainNotice(of: described[0]) {
+                    if let number = notice.caseOfOffence { inputs.insert(.caseNumber(number)) }
+                    own.formUnion(described)
+                    present += notice.identities
+                    continue
+                }
                 guard let card = try cards.card(anchor) else { continue }
                 if let number = card.merged.caseOfOffence { inputs.insert(.caseNumber(number)) }
-                let described = parties.filter { $0.anchor == anchor }
-                own += described
+                own.formUnion(described)
                 for slot in members.isEmpty ? slotsOfRules(card.merged.kind, account) : described.map(\.slot) {
                     present += cards.readings(in: slot, of: card)
                     slots.append((card, slot))
@@ -225,7 +233,7 @@ private struct DistinctStatements {
 
 extension DescribedRecord {
     /// The case whose cards tell the offence of a notice; nil if the notice's own articles count.
-    fileprivate var caseOfOffence: String? {
+    var caseOfOffence: String? {
         let hasArticles = kind.field(path: "articles").map { !effective[$0.number].isEmpty } ?? false
         return hasArticles && holds.isEmpty ? nil : caseNumber
     }

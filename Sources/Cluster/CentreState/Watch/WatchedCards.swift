@@ -19,6 +19,15 @@ struct WatchedCards {
         var documentName: Int64?
         /// True if corrections have replaced somebody on the card.
         var hasFormer: Bool
+        var hasHolds: Bool
+    }
+
+    /// The part of a card that a later reading of the same person reuses.
+    struct Stated: Sendable {
+        var identities: [PartyIdentity]
+        var caseOfOffence: String?
+        /// True if the card is one document without a hold or a conflict. It then has no other readings or versions.
+        var isPlain: Bool
     }
 
     /// A stored record with its merged values.
@@ -30,18 +39,18 @@ struct WatchedCards {
     private let reading: CentreReading
     private let preparer: CentrePreparer
     /// Statements from an earlier reading of the same person.
-    private let known: [Party: [PartyIdentity]]
+    private let known: [Party: Stated]
     /// The last opened record. Most persons have one card, which is asked several questions.
     private var last: Card?
 
     /// Statements of the cards that were read in full.
-    private(set) var stated: [Party: [PartyIdentity]] = [:]
+    private(set) var stated: [Party: Stated] = [:]
     /// Records that are damaged, or have a block that did not open.
     private(set) var unread: Set<Int64> = []
     /// Subjects whose cards decide whether a former statement counts.
     private(set) var formerSubjects: Set<SubjectNumber> = []
 
-    init(_ reading: CentreReading, _ preparer: CentrePreparer, known: [Party: [PartyIdentity]]) {
+    init(_ reading: CentreReading, _ preparer: CentrePreparer, known: [Party: Stated]) {
         self.reading = reading
         self.preparer = preparer
         self.known = known
@@ -74,7 +83,8 @@ struct WatchedCards {
             """
             SELECT link.record, party.slot, (SELECT count(*) FROM amendment WHERE amendment.record = link.record),
                 subject.numbered OR parted.at IS NOT NULL, name.subject,
-                EXISTS(SELECT 1 FROM former WHERE former.record = link.record), record.kind
+                EXISTS(SELECT 1 FROM former WHERE former.record = link.record), record.kind,
+                EXISTS(SELECT 1 FROM hold WHERE hold.record = link.record)
             FROM subject CROSS JOIN link ON link.subject = subject.number
             CROSS JOIN record ON record.at = link.record
             CROSS JOIN party ON party.record = link.record AND party.subject = link.subject
@@ -87,7 +97,8 @@ struct WatchedCards {
             Party(
                 anchor: row.integer(0), slot: UInt16(row.integer(1)), amendments: row.integer(2), subject: subject,
                 kind: row.text(6),
-                hasOwnNames: row.integer(3) != 0, documentName: row.optionalInteger(4), hasFormer: row.integer(5) != 0)
+                hasOwnNames: row.integer(3) != 0, documentName: row.optionalInteger(4), hasFormer: row.integer(5) != 0,
+                hasHolds: row.integer(7) != 0)
         }
     }
 
@@ -97,17 +108,34 @@ struct WatchedCards {
     /// first is opened, because they say the same.
     ///
     /// - Parameter covered: parties whose statements the caller has.
-    mutating func statements(of parties: [Party], besides covered: [Party] = []) throws -> [PartyIdentity] {
+    mutating func statements(of parties: [Party], besides covered: Set<Party> = []) throws -> [PartyIdentity] {
         func content(_ party: Party) -> [Int64] { [Int64(party.subject.number), party.documentName ?? 0] }
         var seen = Set(covered.filter { !$0.hasOwnNames }.map(content))
         var statements: [PartyIdentity] = []
         for party in parties where !covered.contains(party) {
             guard party.hasOwnNames || seen.insert(content(party)).inserted else { continue }
-            let own = try known[party] ?? card(party.anchor).map { Self.statements(in: party.slot, of: $0.merged) }
-            if !unread.contains(party.anchor) { stated[party] = own }
-            statements += own ?? []
+            statements += try read(party)?.identities ?? []
         }
         return statements
+    }
+
+    /// Returns the statement of a notice's party; nil unless the card is plain.
+    mutating func plainNotice(of party: Party) throws -> Stated? {
+        guard party.amendments == 0, !party.hasHolds, let own = try read(party), own.isPlain else { return nil }
+        return own
+    }
+
+    /// Opens the party's card, unless the last reading has done so.
+    private mutating func read(_ party: Party) throws -> Stated? {
+        var own = known[party]
+        if own == nil, let card = try card(party.anchor) {
+            own = Stated(
+                identities: Self.statements(in: party.slot, of: card.merged), caseOfOffence: card.merged.caseOfOffence,
+                isPlain: card.stored.documents.count == 1 && card.stored.holds.isEmpty
+                    && card.merged.discrepancies.isEmpty)
+        }
+        if !unread.contains(party.anchor) { stated[party] = own }
+        return own
     }
 
     /// Returns the displayed statement of a slot, and then those with the other values of its conflicts.
