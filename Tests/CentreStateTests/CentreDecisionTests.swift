@@ -134,6 +134,30 @@ extension Catalogue {
             ])
     }
 
+    @Test func anOperationThatIsOvertakenAfterItsTrialIsAuditedAsRefused() throws {
+        let fixture = try CentreFixture()
+        func opening(_ number: String) -> ControlEntry {
+            let order = Decision.Act(number: number, date: Day(20_420), basis: "order", officer: "operator")
+            return .territory(TerritoryAct(verb: .added, territory: "GVP", successor: "", act: order))
+        }
+        let trial = try fixture.store.trial(
+            of: [.control(opening("2-o"))], wallMilliseconds: fixture.leaderMilliseconds)
+        guard case .applied(let tried) = trial, case .recorded? = tried.first,
+            case .recorded = try fixture.own(.control(opening("1-o"))),
+            case .refused = try fixture.own(.control(opening("2-o")))
+        else {
+            Issue.record("the second operation must pass its trial, and be refused after the first one")
+            return
+        }
+        func orders(_ action: String) throws -> [String?] {
+            try fixture.store.journal.rows(action: action, limit: 9).map { $0.act?.number }
+        }
+        #expect(try orders("territory.added") == ["1-o"])
+        #expect(try orders("act.refused") == ["2-o"])
+        #expect(try orders("act.refused territory.added") == ["2-o"])
+        #expect(try orders(CentreAuditLog.namingActs) == ["1-o", "2-o"])
+    }
+
     @Test func anUnsignedDecisionHasNoEffect() throws {
         let fixture = try CentreFixture()
         _ = try fixture.seat("KZ-75")

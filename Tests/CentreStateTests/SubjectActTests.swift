@@ -84,7 +84,11 @@ import Wire
         #expect(try fixture.store.subjects.find(.iin("850707100017")).map(\.members) == [[bond.first]])
         #expect(try fixture.store.check.accounts().holds)
         #expect(try act(.unlink(bond)) == .refused("not-linked"))
-        #expect(try fixture.store.journal.rows(action: "person.link", limit: 10).count == 2)
+        #expect(try fixture.store.journal.rows(action: "person.link", limit: 10).count == 1)
+        for subjects in [nil, [bond.first]] {
+            let refused = try fixture.store.journal.rows(action: "act.refused", subjects: subjects, limit: 10)
+            #expect(refused.map(\.action) == ["act.refused person.link", "act.refused person.unlink"])
+        }
     }
 
     @Test func aLinkWithAnUnknownSubjectIsRefused() throws {

@@ -64,6 +64,11 @@ struct JournalTests {
         #expect(Set(names).count == 3 && !names.contains(action))
     }
 
+    @Test func aRefusedOperationIsNamedWithTheAttempt() throws {
+        let name = AuditLogActions.name("act.refused territory.added", try words(.en).visit)
+        #expect(name == "Not carried out: Office opened")
+    }
+
     @Test func aLineNamesTheOfficerAndTheLogin() throws {
         var visit = try Visit.ofOperator(.kk, "journal")
         visit.officerName = { $0.hasPrefix("officer:a.serikova") ? "Серікова А." : nil }

@@ -41,6 +41,19 @@ struct AuditLogRows: ApplyComponent {
         }
     }
 
+    /// Marks the row of an operation that apply has refused. The row is written first, because operations read it.
+    func markRefused(at: LogAddress) throws {
+        let found = try connection.row("SELECT stamp, officer, action FROM journal WHERE at = ?", at.packed) {
+            AuditIndex.Line(at: at, stamp: $0.integer(0), officer: $0.text(1), action: $0.text(2))
+        }
+        guard let line = found else {
+            throw StorageError.damaged(file: connection.file, what: "the audit log lacks the row of a new entry")
+        }
+        let action = CentreAuditLog.refusedActs + " " + line.action
+        try connection.statement("UPDATE journal SET action = ? WHERE at = ?").run(action, at.packed)
+        try AuditIndex(apply: apply).changeAction(of: line, to: action)
+    }
+
     private func insert(_ entry: PreparedEntry, _ body: Entry.Body, officer: String, action: String) throws {
         let insert = try statements[.insertJournal]
         let stamp = Int64(bitPattern: entry.stamp.bits)

@@ -322,7 +322,10 @@ final class CentreApply {
             let entry = preparer.prepare(read, own.bytes, at: at, leaderMilliseconds: leaderMilliseconds)
             try archive(entry)
             try countLeaves(entry)
-            outcomes.append(try applyOwn(entry, author: author, index: index))
+            let outcome = try applyOwn(entry, author: author, index: index)
+            // Another entry can have changed the state since the leader's dry run.
+            if case .refused = outcome { try AuditLogRows(apply: self).markRefused(at: at) }
+            outcomes.append(outcome)
             let digest = LogChain.digest(after: author.digest, own.bytes)
             let leaf = LogLeaf(author: at.author.number, index: at.index, digest: digest)
             try advance(.centre, by: [leaf.hash], to: digest)

@@ -47,6 +47,21 @@ struct AuditIndex: ApplyComponent {
         if try covers(line.at) { try index(line, body) }
     }
 
+    /// Replaces the terms of a new entry's action by those that the backfill would write for `action`.
+    func changeAction(of line: Line, to action: String) throws {
+        guard try covers(line.at) else { return }
+        let delete = try connection.statement("DELETE FROM audit_term WHERE token = ? AND stamp = ? AND at = ?")
+        for term in Self.terms(ofDetailedAction: line.action) {
+            try delete.run(term.token(store.blind), line.stamp, line.at.packed)
+        }
+        try insert(Self.terms(ofDetailedAction: action), line)
+    }
+
+    /// Returns terms for the whole action and for its first word.
+    private static func terms(ofDetailedAction action: String) -> [AuditTerm] {
+        [.action(action), .action(String(action.prefix { $0 != " " }))]
+    }
+
     /// Deletes the tokens of a block that is being destroyed.
     func delete(_ block: SealedBlock, at: LogAddress) throws {
         guard try covers(at) else { return }
@@ -71,10 +86,13 @@ struct AuditIndex: ApplyComponent {
         var terms: [AuditTerm] = [.officer(name.officer), .action(line.action), .territory(place)]
         if let territory = name.territory { terms.append(.territory(territory)) }
         if line.action.hasPrefix(CentreOutbox.collection) { terms.append(.collection) }
+        if line.action.hasPrefix(CentreAuditLog.refusedActs + " ") {
+            terms += Self.terms(ofDetailedAction: line.action)
+        }
         switch body {
         case .access(let access):
             // The action continues with a card's number, and an auditor asks for the decisions about all cards.
-            if HoldAct(access) != nil { terms.append(.action(String(line.action.prefix { $0 != " " }))) }
+            if HoldAct(access) != nil { terms += Self.terms(ofDetailedAction: line.action) }
             if line.action == "record.transferred" || line.action.hasPrefix("territory.") { terms.append(.order) }
             if line.at.author == .centre, AccessEntry.standingActions.contains(line.action) {
                 terms += access.subjects.map { .standing(action: line.action, subject: $0) }

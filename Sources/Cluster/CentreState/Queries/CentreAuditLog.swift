@@ -173,15 +173,20 @@ package struct CentreAuditLog {
 
     /// Stands for an action in a search for acts that name a person. Stored entries can have them.
     package static let namingActs = "act.naming"
+    /// First word of the action of an operation that was committed, but refused when it was applied. The attempted
+    /// action follows.
+    package static let refusedActs = "act.refused"
     private static let isOrder = """
         ?1 IS NOT NULL AND (+at IN (SELECT at FROM decision) OR action = 'record.transferred'
-            OR action LIKE 'territory.%')
+            OR action LIKE 'territory.%' OR action LIKE '\(refusedActs) %')
         """
-    private static let isOfAction = "(?1 IS NULL OR action = ?1 OR ?1 LIKE 'hold.%' AND instr(action, ?1 || ' ') = 1)"
+    private static let isOfAction = """
+        (?1 IS NULL OR action = ?1 OR (?1 LIKE 'hold.%' OR ?1 = '\(refusedActs)') AND instr(action, ?1 || ' ') = 1)
+        """
     /// The signs before `stamp` keep SQLite from the index of all entries: a subject has few.
     private static let entriesAboutSubject = """
         SELECT at, officer FROM journal
-        WHERE (?1 IS NULL OR action = ?1) AND +stamp >= ?2 AND +stamp < ?3
+        WHERE \(isOfAction) AND +stamp >= ?2 AND +stamp < ?3
             AND at IN (SELECT at FROM journal_subject WHERE subject = ?4) ORDER BY +stamp DESC, at DESC
         """
 
@@ -335,6 +340,10 @@ package struct CentreAuditLog {
             }
             row.officer = access.officer
             row.action = access.action
+            if at.author == .centre, access.isAct {
+                let stored = try connection.row("SELECT action FROM journal WHERE at = ?", at.packed) { $0.text(0) }
+                row.action = stored ?? access.action
+            }
             row.subjects = access.subjects
             row.position = access.position
             let salt = try reading.salt(of: at)

@@ -11,12 +11,18 @@ enum AuditLogActions {
     ]
 
     /// Choices of the filter by action.
-    static let filters = looks + ["access.refused", "approval.given"]
+    static let filters = looks + ["access.refused", refused, "approval.given"]
+
+    /// Begins the action of an operation that the centre has refused after its commit.
+    private static let refused = "act.refused"
 
     /// Returns the name of an action. An unknown action keeps its code.
     static func name(_ action: String, _ visit: Visit) -> String {
         // Some actions have details after the code: `candidate.judge reviewed 2026/1 2026/2`.
         let code = String(action.prefix { $0 != " " })
+        if code == refused, action != code {
+            return visit.name(of: .action, code) + ": " + name(String(action.dropFirst(code.count + 1)), visit)
+        }
         // Each proceeding of the catalogue has these two under its own code.
         let ending = code.split(separator: ".").last.flatMap { CodeNames.known(.action, String($0)) }
         return (CodeNames.known(.action, code) ?? ending).map { visit($0) } ?? action
