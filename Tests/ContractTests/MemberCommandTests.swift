@@ -15,7 +15,9 @@ import esep
         folder = try TemporaryFolder()
     }
 
-    private func run(_ words: String...) async throws {
+    private func run(_ words: String...) async throws { try await run(words) }
+
+    private func run(_ words: [String]) async throws {
         let arguments = ["centre", "member"] + words + ["--data", folder.url.path]
         var command = try #require(try Esep.parseAsRoot(arguments) as? any AsyncParsableCommand)
         try await command.run()
@@ -49,6 +51,18 @@ import esep
         try await run("promote", "centre-2")
         #expect(node.requests.count == 4)
         #expect(node.requests.map { $0.contains(#""dry_run":true"#) } == [true, false, true, false])
+    }
+
+    @Test(arguments: [[], ["--dry-run"]] as [[String]])
+    func aReplacementAndItsDryRunWaitForAnOfflineNode(options: [String]) async throws {
+        let (offline, plan) = (Self.refused("centre-2 is not connected now."), Self.change(isDone: false))
+        let members = CannedNode.Answer(status: 200, body: .array([]))
+        let node = try CannedNode(
+            directory: folder.url.path, [offline, members, plan, Self.change(isDone: options.isEmpty)])
+        defer { node.close() }
+        try await run(["replace", "centre-3", "centre-2"] + options)
+        #expect(node.requests.count == 4)
+        #expect(node.requests.last?.contains(#""dry_run":true"#) == !options.isEmpty)
     }
 
     @Test func aPromotionAndAnApprovalAreRepeatedWhileAnAddedNodeCatchesUp() async throws {

@@ -3,7 +3,8 @@ import ClientCommands
 import Contract
 import Terminal
 
-/// Change of the centre's group that creates voters. It waits until they run and have the whole log.
+/// Change of the centre's group that creates voters. It waits until they run and have the whole log. A dry run
+/// waits, too, because only the wait shows whether the change is possible.
 struct CaughtUpChange {
     let client: Client
     let request: MemberChangeRequest
@@ -24,12 +25,8 @@ struct CaughtUpChange {
             case .success(let answer): return answer
             case .failure(let delay): refusal = delay
             }
-            if request.isDryRun {
-                refusal.remedy += " Without --dry-run, the command waits up to \(limit.text) for the node."
-                throw refusal
-            }
             guard ContinuousClock.now < end else {
-                if !refusal.awaitsNewVoters {
+                if !refusal.awaitsNewVoters, !request.isDryRun {
                     refusal.remedy += " The voters are unchanged. Repeat the request to finish the change."
                 }
                 throw refusal
