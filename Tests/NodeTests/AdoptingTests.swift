@@ -64,6 +64,24 @@ struct AdoptingTests {
         #expect(try await adopt(lost, at: try node(71, formers: [70], seat: 4)).entries == 0)
     }
 
+    @Test func aDryRunOfAnAdoptionHasTheResultOfTheAdoption() async throws {
+        let copies = [try node(3), try node(4, formers: [2]), try node(72, formers: [70]), folder.path("none")]
+        for heir in [try node(70, omitted: [2]), try node(71, seat: 3)] {
+            for copy in copies {
+                var results: [String] = []
+                for isTrial in [true, false] {
+                    do throws(NodeError) {
+                        let report = try await house.adopt(OpenOptions(directory: heir), from: copy, isTrial: isTrial)
+                        results.append("\(report)")
+                    } catch {
+                        results.append("\(error.code) \(error.sentence)")
+                    }
+                }
+                #expect(results[0] == results[1], "\(copy) at \(heir)")
+            }
+        }
+    }
+
     /// The other seats belong to nodes that run beside this one.
     @Test func aNodeAdoptsALostSeatThatContinuedNoLogOfTheCentre() async throws {
         #expect(try await adopt(try node(3), at: try node(70, omitted: [2])).entries == 0)

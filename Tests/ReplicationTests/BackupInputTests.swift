@@ -153,6 +153,30 @@ import Testing
         #expect(NodeDirectory(new).isInitialised)
     }
 
+    @Test func aDryRunOfARestoreIsRefusedExactlyIfTheRestoreIs() throws {
+        let (restore, manager) = (try bench.restore(), FileManager.default)
+        let (file, occupied) = (bench.scratch.path("file"), bench.scratch.path("occupied"))
+        try TestFile.write([1], to: file)
+        try manager.createDirectory(atPath: occupied, withIntermediateDirectories: false)
+        try TestFile.write([1], to: occupied + "/other")
+        func verdict(_ body: () throws -> Void) -> String? {
+            do { try body() } catch { return "\(error)" }
+            return nil
+        }
+        var accepted = 0
+        // The second pass finds the node that the first one has restored.
+        for data in [file, file + "/below", occupied, new + "/deep", new + "/deep"] {
+            for secret in [file, bench.scratch.path("missing/secret"), new + "/secret"] {
+                let before = try manager.subpathsOfDirectory(atPath: bench.scratch.url.path).sorted()
+                let dry = verdict { try restore.check(to: data, secretFile: secret, acceptsDamage: false) { _, _ in } }
+                #expect(try manager.subpathsOfDirectory(atPath: bench.scratch.url.path).sorted() == before)
+                #expect(verdict { _ = try restore.run(to: data, secretFile: secret) } == dry, "\(data) \(secret)")
+                if dry == nil { accepted += 1 }
+            }
+        }
+        #expect(accepted == 1)
+    }
+
     @Test func keysCannotLeaveTheNewDirectory() throws {
         try bench.backUpKeys(moment: 1_800_000_200_000, with: [("../outside", [1])])
         #expect(refusal { _ = try bench.restore() }.contains("not what was written"))

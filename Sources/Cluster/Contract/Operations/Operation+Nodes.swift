@@ -281,7 +281,11 @@ extension Operation {
             "/v1/bundles/import", .operatorHere, .writes,
             "Import one frame of a bundle at the centre, or of a receipt at a territory. Idempotent.",
             traits: [.isOpenDuringRecovery, .needsNoRecords],
-            query: [.optional("check", oneOf: ["only"], "only: check the frame without importing it.")],
+            query: [
+                .optional("check", oneOf: ["only"], "only: check the frame without importing it."),
+                .optional(
+                    "reached", "With check: last downlink position in earlier frames, or 0. A gap is then refused."),
+            ],
             request: .bytes,
             answer: .one(BundleImportAnswer.self), requestBytes: Limits.bundleBytes))
     package static let receiptOfBundle = Operation(

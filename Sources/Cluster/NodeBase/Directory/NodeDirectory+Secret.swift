@@ -35,10 +35,7 @@ extension NodeDirectory {
                     remedy: "Give a new file.", field: "secret-file")
             }
         } else if !isOfService, manager.fileExists(atPath: parent.path), !manager.isWritableFile(atPath: parent.path) {
-            throw NodeError(
-                .refused, "The node's secret cannot be written to \(path). Nothing was changed.",
-                remedy: "Give --secret-file a file outside the directory, in a folder that this user can write.",
-                field: "secret-file")
+            throw .unwritableSecret(path)
         }
         return path
     }
@@ -56,5 +53,14 @@ extension NodeDirectory {
         // A trial derives a key, which is slow by design.
         guard found.count > 1, let slot = try? read(epochSlot) else { return found.first?.path ?? first }
         return found.first { (try? EpochSlot.open(slot, secret: $0.secret)) != nil }?.path ?? first
+    }
+}
+
+extension NodeError {
+    package static func unwritableSecret(_ path: String) -> NodeError {
+        NodeError(
+            .refused, "The node's secret cannot be written to \(path). Nothing was changed.",
+            remedy: "Give --secret-file a file outside the directory, in a folder that this user can write.",
+            field: "secret-file")
     }
 }

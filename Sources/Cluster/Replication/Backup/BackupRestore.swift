@@ -180,13 +180,23 @@ package struct BackupRestore {
     ) throws(NodeError) {
         let directory = NodeDirectory(path)
         let existing = Self.existingPart(of: directory)
-        try Self.prepare(directory, newSecretFile(secretFile, directory))
+        let newSecretFile = self.newSecretFile(secretFile, directory)
+        try Self.prepare(directory, newSecretFile)
         defer {
             Self.clear(directory)
             var folder = directory.root
             while folder.path != existing, rmdir(folder.path) == 0 { folder.deleteLastPathComponent() }
         }
+        try Self.requireWritable(secretFile: newSecretFile)
         try writeCheckedStore(directory, acceptsDamage: acceptsDamage, progress)
+    }
+
+    /// Call this after the directory is created, because the file's folder can be a new ancestor of it.
+    private static func requireWritable(secretFile: String?) throws(NodeError) {
+        guard let secretFile else { return }
+        let folder = URL(fileURLWithPath: secretFile).deletingLastPathComponent().path
+        guard access(folder + "/", W_OK) != 0 else { return }
+        throw .unwritableSecret(secretFile)
     }
 
     private func writeCheckedStore(
@@ -219,6 +229,7 @@ package struct BackupRestore {
         let newSecretFile = self.newSecretFile(secretFile, directory)
         try Self.prepare(directory, newSecretFile)
         do throws(NodeError) {
+            try Self.requireWritable(secretFile: newSecretFile)
             try writeCheckedStore(directory, acceptsDamage: acceptsDamage, progress)
             try writeIndex(directory)
             var configuration = backup.content.configuration

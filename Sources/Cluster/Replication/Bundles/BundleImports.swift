@@ -116,7 +116,10 @@ package struct BundleImports {
         // The command checks all files before it imports the first, so their order does not matter for this evidence.
         let checkpoint = said.flatMap { ParsedBundleRequests($0.uplink).hello?.checkpoint } ?? []
         if try await rollbacks.isRolledBack(checkpoint, from: seat.name, isDryRun: isCheck) { throw .rolledBack }
-        if isCheck { return view }
+        if isCheck {
+            try acts.requireWritable()
+            return view
+        }
         var caller = caller
         let officer = caller.officer
         let what = entries == nil ? "messages" : "entries \(first) to \(last)"

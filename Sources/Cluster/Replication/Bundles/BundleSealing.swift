@@ -92,6 +92,12 @@ package enum BundleSealing {
         }
     }
 
+    /// Returns the last downlink position in a frame; nil if the frame has no part of a downlink.
+    package static func downlinkEnd(of bytes: [UInt8]) throws(NodeError) -> UInt64? {
+        let decoded = try frame(bytes)
+        return decoded.what == .receipt ? decoded.last : nil
+    }
+
     /// Returns the error message for a file that is not a valid frame.
     static func named(_ failure: BundleFrame.Failure) -> NodeError {
         switch failure {

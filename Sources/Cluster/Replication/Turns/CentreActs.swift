@@ -51,8 +51,15 @@ package struct CentreActs: Sendable {
     /// Returns the outcomes that `commit` would return now for administrative operations. Changes nothing.
     package func dryRun(_ acts: [OwnAct]) async throws(NodeError) -> [OwnOutcome] {
         guard try await isReadyForTrial() else { throw .noLeader }
-        if node.published.isDraining { throw .draining }
+        try requireWritable()
         return try await node.trials.outcomes(of: acts)
+    }
+
+    /// Throws if the leader refuses every new entry now, also one of the audit log.
+    package func requireWritable() throws(NodeError) {
+        let published = node.published
+        if published.isWaitingForSpace { throw .diskFull }
+        if published.isDraining { throw .draining }
     }
 
     /// A dry run proves something only on a store that has the entries of all earlier leaders.

@@ -186,9 +186,12 @@ struct BundleImportCommand: Command {
             .run(json: json)
     }
 
-    private func send(_ frame: [UInt8], _ client: Client, isCheck: Bool) async throws -> [UInt8] {
+    /// - Parameter after: downlink position that the earlier frames of a dry run reach; nil for other frames.
+    private func send(_ frame: [UInt8], _ client: Client, isCheck: Bool, after: UInt64?) async throws -> [UInt8] {
+        var query = isCheck ? [("check", "only")] : []
+        if let after { query.append(("reached", String(after))) }
         do {
-            return try await client.bytes(.importBundle, query: isCheck ? [("check", "only")] : [], body: frame)
+            return try await client.bytes(.importBundle, query: query, body: frame)
         } catch let problem as ProblemAnswer
             where isCheck && !dryRun && (problem.field == "checkpoint" || problem.code == "refused")
         {
@@ -201,6 +204,7 @@ struct BundleImportCommand: Command {
     private func pass(_ client: Client, isCheck: Bool) async throws -> [BundleImportAnswer] {
         var answers: [BundleImportAnswer] = []
         var bar: ProgressBar?
+        var reached: UInt64 = 0
         for path in files {
             var file = try opened(path)
             bar = ProgressBar(total: file.size, unit: isCheck ? "frames checked" : "frames imported")
@@ -208,7 +212,9 @@ struct BundleImportCommand: Command {
                 let at = file.position
                 do {
                     guard let frame = try file.next() else { break }
-                    let bytes = try await send(frame, client, isCheck: isCheck)
+                    let end = dryRun ? try BundleSealing.downlinkEnd(of: frame) : nil
+                    let bytes = try await send(frame, client, isCheck: isCheck, after: end == nil ? nil : reached)
+                    reached = max(reached, end ?? 0)
                     let answer = try BundleImportAnswer(bytes: bytes)
                     answers.append(answer)
                     if answer.restarts { try await awaitRestart(client) }

@@ -153,9 +153,6 @@ package struct ApprovalOperations {
         try await requireFinishedDerivation(for: call)
         switch call.operation {
         case .changeOfficer, .changeOfficers: try await requirePassword(for: call)
-        case .changeConfig:
-            let request: ConfigRequest = try call.request()
-            try decisions.check(request, call.caller)
         case .enactEdition:
             let request: EditionEnactRequest = try call.request()
             try decisions.check(request, call.caller)
@@ -167,9 +164,7 @@ package struct ApprovalOperations {
         case .issueCertificate:
             let request: CertificateIssueRequest = try call.request()
             _ = try ServerCertificates.hosts(request.names)
-        case .changeBody, .changeMembers, .changePersonal, .connectResource, .confirmHeld:
-            _ = try await carryOut(call.asDryRun)
-        default: return
+        default: if call.operation.hasDryRun { _ = try await carryOut(call.asDryRun) }
         }
     }
 

@@ -67,11 +67,6 @@ package struct DecisionOperations {
     }
 
     /// Throws if the request would be refused. Changes nothing.
-    func check(_ request: ConfigRequest, _ caller: Caller) throws(NodeError) {
-        _ = try signed(try matters(of: request), ActRequest(request.act), caller)
-    }
-
-    /// Throws if the request would be refused. Changes nothing.
     func check(_ request: EditionEnactRequest, _ caller: Caller) throws(NodeError) {
         let act = try ActRequest(request.act)
         let source = try proven(request, act)

@@ -34,6 +34,8 @@ package struct DrainOperations {
     private func drain(isDryRun: Bool, caller: Caller) async throws(NodeError) -> DrainAnswer {
         guard let standing = node.published.standing, standing.role == .leader else { throw .noLeader }
         guard !isDryRun else {
+            if !node.published.isDraining { try acts.requireWritable() }
+            _ = try await acts.confirmedReadIndex(.cards)
             var progress = try progress(in: standing.term)
             progress.isFinal = false
             return progress.answer(endsAfterSeconds: Self.seconds)

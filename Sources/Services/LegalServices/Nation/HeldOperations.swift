@@ -143,7 +143,9 @@ struct HeldOperations {
         let present = max(position, hold.version)
         guard let text = request.seen else {
             // A card without corrections has only one version that the supervisor can have seen.
-            guard hasCorrections, !request.isDryRun, !hold.isConfirmed else { return present }
+            guard hasCorrections, !hold.isConfirmed else { return present }
+            // The count of like cards is the step that shows the version.
+            if request.allLike, request.isDryRun { return present }
             throw NodeError(
                 .conflict, "Card \(number) has been corrected, and the request names no version. Nothing was changed.",
                 remedy: "Check the card with `esep held list --number \(number)`, and give its --seen.", field: "seen")

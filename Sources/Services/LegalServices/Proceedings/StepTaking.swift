@@ -55,7 +55,7 @@ extension DocumentService {
                 .forbidden, "This card opens no proceeding that your role decides. Nothing was registered.",
                 remedy: "Let a registrar submit the card at the territory's node.", field: "form_code")
         }
-        if isOnlyChecked { return .sound(warnings: document.warnings) }
+        if isOnlyChecked { return try repeated(document) ?? .sound(warnings: document.warnings) }
         // The turn of the centre does not recognise repeats.
         let outcome = try await steps.runAlone { () async throws(NodeError) in
             if let known = try repeated(document) { return known }

@@ -103,8 +103,9 @@ struct TerritoryBundles {
 
     // MARK: Receipts
 
+    /// - Parameter after: last downlink position in the frames that a check has passed; nil if it is unknown.
     func take(
-        _ bytes: [UInt8], isCheck: Bool, caller: Caller
+        _ bytes: [UInt8], isCheck: Bool, after checked: UInt64?, caller: Caller
     ) async throws(NodeError) -> BundleImportAnswer {
         let frame = try BundleSealing.frame(bytes)
         let before = await node.standing
@@ -114,7 +115,7 @@ struct TerritoryBundles {
         if frame.what == .messages {
             try await take(try BundleSealing.messages(body), of: frame, isCheck: isCheck, caller)
         } else if !mayBeForHeir {
-            try await take(receipt: body, of: frame, isCheck: isCheck, caller)
+            try await take(receipt: body, of: frame, isCheck: isCheck, after: checked, caller)
         }
         let after = await node.standing
         var taken = BundleImportAnswer(
@@ -139,16 +140,16 @@ struct TerritoryBundles {
     }
 
     private func take(
-        receipt body: [UInt8], of frame: BundleFrame, isCheck: Bool, _ caller: Caller
+        receipt body: [UInt8], of frame: BundleFrame, isCheck: Bool, after checked: UInt64?, _ caller: Caller
     ) async throws(NodeError) {
         guard let receipt = try? BundleReceipt(decoding: body),
             frame.last == frame.first - 1 + UInt64(receipt.items.count)
         else { throw .changedBundle("its content is not a receipt") }
         let frontier = Frontier(author: frame.author, index: receipt.frontier, digest: receipt.digest)
         let refusal = try await refusal(at: frontier)
-        if isCheck { return }
-        let stored = await node.standing.state.downlink
-        guard frame.first <= stored + 1 || refusal != nil else {
+        if isCheck, checked == nil { return }
+        let stored = max(await node.standing.state.downlink, checked ?? 0)
+        guard frame.first - 1 <= stored || refusal != nil else {
             throw NodeError(
                 .refused,
                 "The receipt starts at position \(frame.first) of the downlink. This node has only the positions up to "
@@ -156,6 +157,7 @@ struct TerritoryBundles {
                 remedy: "Import the earlier receipts first, or export again and import the receipt of that bundle.",
                 field: "bundle")
         }
+        if isCheck { return }
         try await begin(frame, "receipt up to entry \(receipt.frontier)", at: receipt.frontier, caller)
         if let refusal { return try await submit(.refused(refusal)) }
         let downlink = Downlink(first: frame.first, items: receipt.items, checkpoint: receipt.checkpoint)
@@ -233,7 +235,16 @@ extension TerritoryService {
         }
         handlers[.importBundle] = { call throws(NodeError) in
             let isCheck = call.query["check"] == "only"
-            return .value(try await self.importBundle(call.body, isCheck: isCheck, caller: call.caller))
+            var after: UInt64?
+            if isCheck, let text = call.query["reached"] {
+                guard let position = UInt64(text) else {
+                    throw NodeError(
+                        .invalid, "reached is \(text).", remedy: "`/v1/openapi.json` describes the request.",
+                        field: "reached")
+                }
+                after = position
+            }
+            return .value(try await self.importBundle(call.body, isCheck: isCheck, after: after, caller: call.caller))
         }
         handlers[.listBundles] = { _ throws(NodeError) in
             // An import learns from this answer that a restart has ended.
@@ -249,11 +260,13 @@ extension TerritoryService {
         }
     }
 
-    func importBundle(_ bytes: [UInt8], isCheck: Bool, caller: Caller) async throws(NodeError) -> BundleImportAnswer {
+    func importBundle(
+        _ bytes: [UInt8], isCheck: Bool, after: UInt64? = nil, caller: Caller
+    ) async throws(NodeError) -> BundleImportAnswer {
         if !isCheck { lastReceipt.withLock { $0 = .now } }
         defer { if !isCheck { lastReceipt.withLock { $0 = .now } } }
         return try await bundleFiles.reseating.delayingRestart { () async throws(NodeError) in
-            try await bundleFiles.take(bytes, isCheck: isCheck, caller: caller)
+            try await bundleFiles.take(bytes, isCheck: isCheck, after: after, caller: caller)
         }
     }
 }
