@@ -87,6 +87,35 @@ struct RepeatedRequestTests {
         try await centre.close()
     }
 
+    /// A new leader has the approval in its log, and has not seen the execution.
+    @Test func anApprovalThatIsRepeatedAfterAFailoverReportsThePresentState() async throws {
+        let centre = try await BadPeerTests.Centre()
+        let service = try #require(centre.node as? CentreService)
+        for login in ["first", "second"] {
+            let officer = Officer(
+                login: login, name: login, post: "", body: "", role: "operator", territory: "", from: SystemClock.today)
+            try await service.decisions.decide(
+                [.officer(OfficerChange(.added, officer))], ActRequest(act), BadPeerTests.Centre.operatorsOwn)
+        }
+        let request = ConfigRequest(requiresArticlePrefix: true, act: act)
+        let change = ServiceCall(.changeConfig, body: request.bytes, caller: Caller(officer: "officer:first"))
+        let asked = await #expect(throws: NodeError.self) {
+            try await service.requireSecondOfficer(for: change, role: .operator)
+        }
+        try #require(asked?.approval == 1)
+        let second = Caller(officer: "officer:second")
+        try await service.decisions.decide([.approval(.given(number: 1))], ActRequest(act), second)
+        try service.secrets.tidy()
+
+        let approval = ServiceCall(
+            .decideApproval, names: ["approval": "1"], body: Array(#"{"verb":"approve"}"#.utf8), caller: second)
+        let unknown = await #expect(throws: NodeError.self) { try await centre.node.ask(approval) }
+        #expect(unknown?.sentence.contains("not executed a second time") == true)
+        _ = try await centre.node.ask(change)
+        #expect(try ApprovalAnswer(json: await centre.node.ask(approval)).isRepeat)
+        try await centre.close()
+    }
+
     @Test func everyFilterRefusesAnUnknownTerritory() async throws {
         let centre = try await BadPeerTests.Centre()
         for operation in Contract.Operation.all where operation.row.query.contains(where: { $0.name == "territory" }) {

@@ -24,15 +24,19 @@ extension Officer {
 }
 
 extension NationLaw {
+    /// Operations whose requests outlive their approval, so that a repeated approval can report whether the change is
+    /// in effect. Requests about persons or officers are deleted at once.
+    private static let keptAfterApproval = Set(
+        [Operation.changeMembers, .changeBody, .changeConfig, .registerSender, .connectResource].map(\.id))
+
     /// Names of the secrets that the decisions in force need: passwords of officers who may still sign in, and requests
     /// that can still be approved.
     package func secretNames(on day: Day) -> Set<String> {
         let credentials = officers.list.filter(\.hasUsableCredential).map {
             OfficerSecretName.credential($0.credential)
         }
-        // A repeated approval of a membership change reports whether the change is in effect.
         let recent = (1..<approvals.next).suffix(100).compactMap { approvals.approvals[$0] }.filter {
-            if case .given = $0.state { $0.operation == Operation.changeMembers.id } else { false }
+            if case .given = $0.state { Self.keptAfterApproval.contains($0.operation) } else { false }
         }
         let requests = (approvals.undecided + recent).filter { day <= $0.until }
             .map { OfficerSecretName.request($0.request) }

@@ -16,6 +16,8 @@ package struct ApprovalOperations {
     let outcomes: ApprovalOutcomes
     /// Returns what a request for a destruction concerns, without names.
     let concerned: @Sendable (PersonalChangeRequest) throws(NodeError) -> [JSONValue.Member]
+    /// Returns true if the change of a request is in effect.
+    let isInEffect: @Sendable (ServiceCall) async throws(NodeError) -> Bool
     /// Answers a request at once, without asking a second officer.
     let carryOut: Handlers.Handler
 
@@ -23,6 +25,7 @@ package struct ApprovalOperations {
         law: LawInForce, decisions: DecisionOperations, officers: OfficerOperations, members: MemberOperations,
         secrets: OfficerSecrets, outcomes: ApprovalOutcomes,
         concerned: @escaping @Sendable (PersonalChangeRequest) throws(NodeError) -> [JSONValue.Member],
+        isInEffect: @escaping @Sendable (ServiceCall) async throws(NodeError) -> Bool,
         carryOut: @escaping Handlers.Handler
     ) {
         self.law = law
@@ -32,6 +35,7 @@ package struct ApprovalOperations {
         self.secrets = secrets
         self.outcomes = outcomes
         self.concerned = concerned
+        self.isInEffect = isInEffect
         self.carryOut = carryOut
     }
 
@@ -264,22 +268,30 @@ package struct ApprovalOperations {
         }
     }
 
-    /// Returns the request if the caller has withdrawn it, or has approved it and this node has carried it out.
+    /// Returns the request if the caller has withdrawn it, or has approved it and it was carried out.
     private func repeated(_ call: ServiceCall) async throws(NodeError) -> ApprovalAnswer? {
         let request: ApprovalRequest = try call.request()
         guard let approval = UInt32(call.name("approval")).flatMap({ rules.approvals.approvals[$0] }) else {
             return nil
         }
-        let isRepeat =
-            switch approval.state {
-            case .waiting: false
-            case .withdrawn(let officer): request.verb == "withdraw" && officer == call.caller.officer
-            case .given(let officer):
-                request.verb == "approve" && officer == call.caller.officer && outcomes.isDone(approval.number)
-            }
-        // The repeat of a membership change shows the present group.
-        guard isRepeat, try await finishedChange(call) == nil else { return nil }
+        switch approval.state {
+        case .withdrawn(call.caller.officer) where request.verb == "withdraw": break
+        case .given(call.caller.officer) where request.verb == "approve":
+            // The repeat of a membership change shows the present group.
+            guard try await isDone(approval, call.caller), try await finishedChange(call) == nil else { return nil }
+        default: return nil
+        }
         return try await answer(approval, call.caller)
+    }
+
+    /// Returns true if this node has carried out an approved request. After a failover, the present state decides.
+    private func isDone(_ approval: Approval, _ caller: Caller) async throws(NodeError) -> Bool {
+        if let isDone = outcomes.isDone(approval.number) { return isDone }
+        guard let request = try secrets.request(approval.request).flatMap({ StoredRequest(bytes: $0) }) else {
+            return false
+        }
+        // A request that would be refused now proves nothing. The officer is then told to check its result.
+        return (try? await isInEffect(request.call(of: approval.officer, approvedBy: caller))) ?? false
     }
 
     /// Returns the present group if the call repeats the approval of a membership change that is in effect.

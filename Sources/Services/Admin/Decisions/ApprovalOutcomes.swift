@@ -21,8 +21,9 @@ package final class ApprovalOutcomes: Sendable {
         }
     }
 
-    func isDone(_ number: UInt32) -> Bool {
-        if case .done? = outcomes.withLock({ $0[number] }) { true } else { false }
+    /// Returns nil if the result is unknown, as after a failover.
+    func isDone(_ number: UInt32) -> Bool? {
+        outcomes.withLock { $0[number] }.map { if case .done = $0 { true } else { false } }
     }
 
     /// Returns the response to a repeated approval; nil if the result is unknown, as after a failover.

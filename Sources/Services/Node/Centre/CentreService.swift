@@ -405,7 +405,8 @@ extension CentreService {
         ApprovalOperations(
             law: law, decisions: decisions, officers: officerOperations, members: members, secrets: secrets,
             outcomes: approvalOutcomes,
-            concerned: { request throws(NodeError) in try self.personalData.answers.concerned(by: request) }
+            concerned: { request throws(NodeError) in try self.personalData.answers.concerned(by: request) },
+            isInEffect: { call throws(NodeError) in try await self.handlers.repeats.answer(call) != nil }
         ) { call throws(NodeError) in
             // The handler of a step would ask for a second officer again.
             if call.operation == .takeStep { return try await self.officerSteps.takeApprovedStep(call) }
