@@ -40,6 +40,16 @@ struct RefusedLogsTests {
         #expect(open("follower").isEmpty)
     }
 
+    @Test func aLossIsAGapOfItsTerritoryAtEachMember() {
+        let (leader, follower) = (open("other"), open("follower"))
+        leader.setLosses(in: [seat.territory])
+        follower.replace(with: leader.bytes)
+        follower.prune([seat], [:])
+        #expect(follower.lacksEntries(of: seat) && !follower.isEmpty && follower.reason(for: seat, nil) == nil)
+        follower.setLosses(in: [])
+        #expect(!follower.lacksEntries(of: seat) && follower.isEmpty)
+    }
+
     @Test func entriesThatWereGivenUpOpenNoGapAgain() {
         open("leader").giveUp(seat.author)
         let logs = open("leader")

@@ -2,6 +2,7 @@ import Foundation
 import Records
 import Roles
 import Storage
+import StoreBase
 import StoreFixtures
 import Testing
 import Uplink
@@ -79,6 +80,9 @@ struct DamagedShardAdoptionTests {
         let lost = try #require(adoption.lost.first).range
         #expect(adoption.lost.count == 1 && lost.contains(21) && lost.count < 8)
         #expect(adoption.lostCards.count == lost.count)
+        let lastLost = LogAddress(author: Fixture.seat.author, index: lost.upperBound)
+        let end = LogAddress(author: Fixture.seat.author, index: 41)
+        #expect(adoption.notes(end: end) == [AdoptionNote(.lost, last: lastLost), AdoptionNote(.adopted, last: end)])
         let rescued = try heir.aside.all(after: 0, limit: 100)
         let indexes: [EntryIndex] = (1...41).filter { !lost.contains($0) }
         #expect(rescued.map(\.at.index) == indexes && rescued.map(\.bytes) == indexes.map { log[Int($0) - 1] })

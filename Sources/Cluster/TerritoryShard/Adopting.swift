@@ -1,7 +1,7 @@
 package import Records
 import Roles
 package import Storage
-import StoreBase
+package import StoreBase
 import Uplink
 import Vault
 import Wire
@@ -126,7 +126,9 @@ extension TerritoryStore {
                 }
                 if log.isCommon {
                     held.bind(at.packed)
-                    log.isCommon = try held.next() && held.bytes(0) == bytes
+                    let isHeld = try held.next()
+                    log.isCommon = isHeld && held.bytes(0) == bytes
+                    if isHeld, !log.isCommon { adoption.hasDiverged = true }
                     held.reset()
                     if log.isCommon { continue }
                 }
@@ -216,12 +218,26 @@ package struct Adoption {
     package fileprivate(set) var lacksQuarantined = false
     /// True if damage hides the centre's decisions that the other node has kept.
     package fileprivate(set) var lacksDecisions = false
+    /// True if the two copies hold different entries at one address.
+    fileprivate var hasDiverged = false
     private let isTrial: Bool
     private let inspect: (QuarantineEntry) -> Void
 
     fileprivate init(isTrial: Bool, inspect: @escaping (QuarantineEntry) -> Void) {
         self.isTrial = isTrial
         self.inspect = inspect
+    }
+
+    /// Returns the notes for the centre.
+    ///
+    /// - Parameter end: last entry of the other copy; nil if that copy has the author of this shard.
+    package func notes(end: LogAddress?) -> [AdoptionNote] {
+        let lastLost = Dictionary(lost.map { ($0.author, $0.range.upperBound) }) { max($0, $1) }
+        var losses: [LogAddress?] = lastLost.map { LogAddress(author: $0.key, index: $0.value) }.sorted()
+        // The addresses of a copy that has diverged name other entries at the centre.
+        if lacksQuarantined || hasDiverged && !losses.isEmpty { losses = [nil] }
+        let notes = losses.map { AdoptionNote(.lost, last: $0) }
+        return end == nil ? notes : notes + [AdoptionNote(.adopted, last: hasDiverged ? nil : end)]
     }
 
     fileprivate mutating func lose(_ at: LogAddress) {

@@ -9,6 +9,7 @@ struct AuditLogRows: ApplyComponent {
         try insert(entry, .access(access), officer: access.officer, action: access.action)
         try SignedTreeHeadRows(connection: statements.connection).take(access, at: entry.at)
         try CentreErasures.note(access, by: entry.at.author, statements.connection)
+        try AdoptionRows(connection: statements.connection).take(access, by: entry.at.author)
         if access.subjects.isEmpty, access.terms != nil {
             let unfound = try statements.connection.statement("INSERT INTO unfound_look(at) VALUES(?)")
             try unfound.run(entry.at.packed)

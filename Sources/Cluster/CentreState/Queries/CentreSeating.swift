@@ -25,7 +25,11 @@ package struct CentreSeating {
 
     /// Returns the report for one seat. Nil for the first seat of a territory, and for a seat that a token added
     /// without replacing another.
-    package func report(of seat: CentreSeat, limit: Int) throws(StorageError) -> Report? {
+    ///
+    /// - Parameter reported: all seats with `told`, which the store lacks. Without them, `missing` is 0.
+    package func report(
+        of seat: CentreSeat, limit: Int, reported: [CentreSeat] = []
+    ) throws(StorageError) -> Report? {
         try file.read { connection in
             let select = try connection.statement("SELECT former, cause FROM reseat WHERE author = ?")
             select.bind(Int64(seat.author.number))
@@ -37,7 +41,11 @@ package struct CentreSeating {
             let past = try CentreSeats(connection: connection).all().succeeded(by: seat.author)
             var seating = Report(cause: cause, former: former, formers: Set(past.map(\.author)))
             try addMovedEntries(to: &seating, of: seat.author, limit: limit, connection)
-            let gap = past.reduce(UInt64(0)) { $0 + ($1.told - min($1.told, $1.frontier)) }
+            var gap: UInt64 = 0
+            for former in reported where seating.formers.contains(former.author) {
+                let adopted = try AdoptionRows(connection: connection).lastAdopted(of: former.author)
+                gap += former.told - min(former.told, max(former.frontier, adopted))
+            }
             seating.missing = gap - min(gap, seating.movedCount)
             seating.reservedNumbers = try DocumentNumbers(connection: connection).lostDocuments(of: seating.formers)
             return seating

@@ -17,12 +17,13 @@ extension CentreStore {
     package func lastDelivered(ofReplaced seat: CentreSeat) throws(StorageError) -> EntryIndex? {
         guard !seat.isInUse, SeatClosure(seat.closed)?.ending == nil else { return nil }
         return try file.read { connection in
-            try connection.row(
+            let adopted = try AdoptionRows(connection: connection).lastAdopted(of: seat.author)
+            return try connection.row(
                 """
                 SELECT IFNULL((SELECT MAX(idx) FROM origin WHERE origin.author = ?1), 0) FROM author
                 WHERE number = ?1 AND \(Self.isReplaced)
                 """, Int64(seat.author.number)
-            ) { max(seat.frontier, EntryIndex($0.integer(0))) }
+            ) { max(seat.frontier, adopted, EntryIndex($0.integer(0))) }
         }
     }
 
@@ -49,14 +50,18 @@ extension CentreStore {
             SELECT 1 FROM gathering WHERE generation = ?1 AND told IS NOT NULL
             UNION ALL SELECT 1 FROM counter WHERE name = ?2 AND value = ?1
             """, last.generation, CentreCounters.adoptedReportGeneration)
-        // A successor adopts before its first start, and sends no report if no decision is lost.
-        let hasSuccessorWritten = try connection.holds(
+        // A successor sends no report if the adopted directory has no lost decision. Without an adoption, its entries
+        // prove nothing.
+        let hasSuccessorAdopted = try connection.holds(
             """
-            SELECT 1 FROM author WHERE number >= ? AND last > 0 AND territory IN (
+            SELECT 1 FROM author WHERE number >= ? AND territory IN (
                 SELECT territory FROM gathering JOIN author ON author.number = gathering.author WHERE generation = ?)
-                AND role = 'territory'
+                AND role = 'territory' AND (
+                    EXISTS(SELECT 1 FROM counter WHERE counter.name = '\(AdoptionRows.adopter)' || author.number)
+                    OR EXISTS(SELECT 1 FROM origin
+                        WHERE origin.at >= (author.number << 40) AND origin.at < ((author.number + 1) << 40)))
             """, last.author, last.generation)
-        guard !isReported, !hasSuccessorWritten else { return [] }
+        guard !isReported, !hasSuccessorAdopted else { return [] }
         let authors = try connection.rows(
             """
             SELECT author.number FROM gathering JOIN author ON author.number = gathering.author

@@ -8,7 +8,7 @@ import Storage
 import Synchronization
 
 /// Logs of territories that the centre refuses, by link or by bundle. National results name them as gaps. The list
-/// includes replaced and closed nodes that are known to have undelivered entries.
+/// includes replaced and closed nodes that are known to have undelivered entries, and territories that have lost some.
 ///
 /// Refused entries never reach the Raft log, so this is no replicated state. Each member keeps the list in a file, and
 /// followers copy the leader's. A refusal therefore outlasts a restart or failover while its territory is offline.
@@ -24,6 +24,8 @@ package final class RefusedLogs: Sendable {
         @OptionalMember var isReplaced: Bool = false
         /// True if an operator has given up these entries. Such a row stays, so that no later call opens a gap.
         @OptionalMember var isGivenUp: Bool = false
+        /// Territory that has lost entries to damage. Such a row has author 0, and mirrors the store.
+        @OptionalMember var lostIn: String?
 
         /// A refusal ends when its entry arrives, its seat closes, or its node reports an empty backlog.
         func applies(to seat: CentreSeat, _ contact: CentreContact?) -> Bool {
@@ -36,7 +38,7 @@ package final class RefusedLogs: Sendable {
     package static let question = Array("refused-logs\n".utf8)
     private static let reasonScalars = 500
 
-    /// At most one row for each seat.
+    /// At most one row for each seat, and one for each territory.
     private let rows: Mutex<[Row]>
     /// Rows in the file. The lock also orders the writes.
     private let saved: Mutex<[Row]>
@@ -78,6 +80,18 @@ package final class RefusedLogs: Sendable {
     /// Returns true if a replaced or closed node has entries that the centre lacks and no operator has given up.
     package func hasUndeliveredEntries(_ seat: CentreSeat) -> Bool {
         rows.withLock { $0.contains { $0.author == seat.author.number && $0.isReplaced && !$0.isGivenUp } }
+    }
+
+    /// Returns true if the centre lacks undelivered entries of the seat, or lost entries of its territory.
+    package func lacksEntries(of seat: CentreSeat) -> Bool {
+        hasUndeliveredEntries(seat) || rows.withLock { $0.contains { $0.lostIn == seat.territory } }
+    }
+
+    /// - Parameter territories: result of `CentreStore.territoriesWithLostEntries`.
+    package func setLosses(in territories: [String]) {
+        let losses = territories.map { Row(author: 0, first: 0, reason: "", at: 0, lostIn: $0) }
+        rows.withLock { rows in rows = rows.filter { $0.lostIn == nil } + losses }
+        save()
     }
 
     package func noteUndelivered(_ author: AuthorNumber, first: EntryIndex) {
@@ -149,7 +163,7 @@ extension CentreActs {
         let seats = try NodeError.translated(node.store.seats())
         let logs = node.refusedLogs
         let lacking = seats.filter {
-            logs.reason(for: $0, contacts[$0.author]) != nil || logs.hasUndeliveredEntries($0)
+            logs.reason(for: $0, contacts[$0.author]) != nil || logs.lacksEntries(of: $0)
         }
         return Set(lacking.map(\.territory)).sorted()
     }

@@ -21,12 +21,19 @@ extension CentreNode {
         try noteShown(hello.last, by: seat)
     }
 
-    /// Opens a gap for each replaced node whose last report showed a backlog, and ends the gaps that are filled.
+    /// Returns all seats with the last entry that each node has reported to this member (`told`).
+    package nonisolated func reportedSeats() throws(StorageError) -> [CentreSeat] { log.completed(try store.seats()) }
+
+    /// Opens a gap for each known loss, and for each replaced node whose last report showed a backlog. Ends the gaps
+    /// that are filled.
     ///
     /// - Parameter backlog: returns the entries that a node has reported and not sent.
     package nonisolated func updateUndeliveredLogs(backlog: (CentreSeat) -> UInt64) throws(StorageError) {
-        for seat in log.completed(try store.seats()) {
-            let delivered = try store.lastDelivered(ofReplaced: seat)
+        var seats: [(seat: CentreSeat, delivered: EntryIndex?)] = []
+        for seat in try reportedSeats() { seats.append((seat, try store.lastDelivered(ofReplaced: seat))) }
+        // The losses are read last and stored first, so that an adoption never ends one gap before it opens the other.
+        refusedLogs.setLosses(in: try store.territoriesWithLostEntries())
+        for (seat, delivered) in seats {
             refusedLogs.endUndelivered(seat.author, delivered: delivered)
             // An adoption moves no control entry, so it can end before the reported index.
             guard delivered == seat.frontier, backlog(seat) > 0 else { continue }

@@ -66,7 +66,8 @@ struct Adoption {
                 """
                 No search or wanted check finds the cards of lost entries until a partner delivers them or their \
                 senders resubmit them. If no numbers are named, resubmit all cards since the last connection to the \
-                centre: resubmission is idempotent.
+                centre: resubmission is idempotent. After this node's start, national results name the loss as a gap. \
+                `esep cluster check` at the centre prints the command that ends it.
                 """)
         }
         let what = "\(report.entries) entries of author \(report.author) are in that copy and not yet in this directory"

@@ -10,7 +10,8 @@ struct RecoverGoOn: Command {
         discussion: """
             A recovered centre serves users and person queries only after the first territory has reported, and \
             accepts no entries from bundles of a territory that has not reported. This command ends both waits. \
-            Documents in such bundles get new confirmed numbers. The operation is audited.
+            Documents in such bundles get new confirmed numbers. If no territory has reported, user accounts are \
+            disabled until `esep officer reset`, except those of the acting operators. The operation is audited.
 
               esep centre recover go-on --dry-run --data centre-3
             """)

@@ -1,11 +1,13 @@
 import CentreState
 import Consensus
 import Contract
+import Law
 import NodeBase
 import Records
 import Replication
 import Roles
 import Storage
+import StoreBase
 import Wire
 
 /// Changes of the members. Each one is checked when it arrives, again directly before its proposal, and by Raft.
@@ -162,8 +164,12 @@ extension MemberOperations {
             : "lost documents that \(names) send in bundles get new confirmed numbers"
         outcome.warning =
             numbers + ". Blocks and destructions of personal data that only they know are missing until they connect"
-        if awaited.contains(where: { !$0.isInUse }) {
-            outcome.warning += ". Passwords and accounts that were revoked after the backup can work again"
+        if try NodeError.translated(store.awaitsLostDecisions()), !store.lawInForce.current.officers.officers.isEmpty {
+            outcome.warning += """
+                . No territory has confirmed the user accounts, so each is disabled until `esep officer reset`. \
+                Operators who have acted since the recovery stay enabled, and all operators if fewer than two have: \
+                review them with `esep officer list`
+                """
         }
         guard change.force == MemberChangeRequest.sentence else {
             throw NodeError(
@@ -173,11 +179,31 @@ extension MemberOperations {
         }
         try requireWritable()
         if change.isDryRun { return outcome }
+        // Before the wait ends, so that no revoked account works after an interruption.
+        try await disableUnconfirmedOfficers(after: awaited.compactMap(\.gathering?.own).max() ?? 0, caller)
         let entry = ControlEntry.member(
             action: MemberAction.goesOn, number: UInt64(replica.number), name: peers.own.name, address: "",
             officer: caller.officer)
         guard case .recorded? = try await acts.commit([.control(entry)]).first else { throw .movedOn }
         outcome.finish()
         return outcome
+    }
+
+    /// Number of officers that one proposal disables.
+    private static let officersAtOnce = 100
+
+    /// Disables the accounts whose lost changes no territory has returned.
+    ///
+    /// - Parameter kept: last entry of the centre's log from before the recovery.
+    private func disableUnconfirmedOfficers(after kept: EntryIndex, _ caller: Caller) async throws(NodeError) {
+        guard try NodeError.translated(store.awaitsLostDecisions()) else { return }
+        let later = try NodeError.translated(store.decisions()).filter { $0.at.index > kept }.map(\.decision)
+        let (register, today) = (store.lawInForce.current.officers, SystemClock.today)
+        let officers = UnconfirmedOfficers(officers: register, decisions: later, today: today).disabled()
+        let act = ActRequest(number: "recovery", date: today, basis: "no territory has confirmed the account")
+        for first in stride(from: 0, to: officers.count, by: Self.officersAtOnce) {
+            let part = officers[first...].prefix(Self.officersAtOnce)
+            try await decisions.decide(part.map { .officer(OfficerChange(.disabled, $0)) }, act, caller)
+        }
     }
 }

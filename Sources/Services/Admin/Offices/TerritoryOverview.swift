@@ -25,7 +25,7 @@ package struct TerritoryOverview {
     func list() throws(NodeError) -> [TerritoryAnswer] {
         let now = SystemClock.wallMilliseconds
         var views: [TerritoryAnswer] = []
-        for seat in try seats() {
+        for seat in try NodeError.translated(node.reportedSeats()).watched {
             var view = line(of: seat, now: now)
             let delivery = view.state == "away" ? node.published.deliveries[seat.author] : nil
             let passing = gathering(of: seat) ?? delivery.map { self.delivery($0, of: seat) }
@@ -106,7 +106,7 @@ package struct TerritoryOverview {
                 if seat.isAwaited { (line.lastContactSeconds, line.stalledSeconds) = (nil, nil) }
                 return line
             }
-            let lacking = Set(seats.filter(node.refusedLogs.hasUndeliveredEntries).map(\.territory))
+            let lacking = Set(seats.filter(node.refusedLogs.lacksEntries(of:)).map(\.territory))
             return lines.freshness.map { territory in
                 var territory = territory
                 if lacking.contains(territory.territory) { (territory.refused, territory.ageSeconds) = (true, nil) }
@@ -131,18 +131,24 @@ package struct TerritoryOverview {
         try NodeError.translated(node.updateUndeliveredLogs(backlog: reports.reportedBacklog(of:)))
     }
 
-    /// Returns a warning for each replaced or closed node that national results name as a gap.
+    /// Returns a warning for each loss, and each replaced or closed node, that national results name as a gap.
     func undeliveredLogWarnings() throws(NodeError) -> [String] {
-        try NodeError.translated(store.seats()).filter(node.refusedLogs.hasUndeliveredEntries).map { seat in
-            let gap: Sentence = "The centre lacks entries of the closed node \(seat.name) (\(seat.territory))."
-            let resume: Sentence = "Import its bundle, or repeat `esep territory retire` and let it connect."
-            let adopt: Sentence = "Stop it, bring its directory to the new node, and run `esep node adopt DIR` there."
-            let command =
-                "esep territory reseat \(seat.territory) --node \(seat.seat) "
-                + "--force-unsafe \"\(BodyChangeRequest.givingUpSentence)\""
-            let giveUp: Sentence = "If they are lost, run `\(command)`."
-            return [gap, seat.isResumable ? resume : adopt, giveUp].map(\.text).joined(separator: " ")
+        let losses = try NodeError.translated(store.territoriesWithLostEntries()).map { territory in
+            let command = BodyChangeRequest.givingUpCommand(territory, node: BodyChangeRequest.lostEntries)
+            let gap: Sentence = "Damage has destroyed entries of \(territory) that the centre lacks."
+            let remedy: Sentence = "Have the senders resubmit their cards, then run `\(command)`."
+            return gap.text + " " + remedy.text
         }
+        return try losses
+            + NodeError.translated(store.seats()).filter(node.refusedLogs.hasUndeliveredEntries).map { seat in
+                let gap: Sentence = "The centre lacks entries of the closed node \(seat.name) (\(seat.territory))."
+                let resume: Sentence = "Import its bundle, or repeat `esep territory retire` and let it connect."
+                let adopt: Sentence =
+                    "Stop it, bring its directory to the new node, and run `esep node adopt DIR` there."
+                let command = BodyChangeRequest.givingUpCommand(seat.territory, node: String(seat.seat))
+                let giveUp: Sentence = "If they are lost, run `\(command)`."
+                return [gap, seat.isResumable ? resume : adopt, giveUp].map(\.text).joined(separator: " ")
+            }
     }
 
     /// Returns a warning for each replaced node whose decisions the recovered centre waits for.
@@ -230,7 +236,9 @@ package struct TerritoryOverview {
     }
 
     func seating(of seat: CentreSeat) throws(NodeError) -> SeatingAnswer? {
-        let stored = try NodeError.translated(store.seating.report(of: seat, limit: SeatingAnswer.movedLimit))
+        let reported = try NodeError.translated(node.reportedSeats())
+        let stored = try NodeError.translated(
+            store.seating.report(of: seat, limit: SeatingAnswer.movedLimit, reported: reported))
         guard let stored else { return namingCopy(of: seat, formers: [], in: nil) }
         let why =
             switch stored.cause {

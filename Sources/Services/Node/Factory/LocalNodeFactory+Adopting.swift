@@ -75,6 +75,8 @@ extension LocalNodeFactory {
                 guard isTrial, !needsKeys, let entry = try? EntryCodec.decode(row.bytes) else { return }
                 needsKeys = !opener.undecrypted(in: entry, by: row.at.author, salt: row.salt).isEmpty
             }
+            let end = LogAddress(author: AuthorNumber(other.author), index: foreign.last)
+            if !isTrial { try files.keyring.keep(adoption.notes(end: other.author == own.author ? nil : end)) }
             let lost = try store.aside.blocksWithoutKey(in: files.keyring)
             let doubted = try Self.undecrypted(in: store, by: files.keyring, dictionaries)
             try foreign.close()

@@ -134,6 +134,7 @@ final class TerritoryService: SignalledNode, DocumentService {
                 }
                 if let partnerLink { group.addTask { await partnerLink.run() } }
                 group.addTask { await self.reportWrongCodes() }
+                group.addTask { await self.reportAdoptions() }
                 group.addTask(executorPreference: BlockingThread.erasures) { await self.runErasures() }
                 group.addTask(executorPreference: BlockingThread.erasures) { await self.tendForms() }
                 group.addTask { await self.witness.run() }
