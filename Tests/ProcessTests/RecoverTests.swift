@@ -185,8 +185,15 @@ extension ProcessTests {
             #expect(check.output.contains("decisions that these nodes have: \(other.name)"), "\(check)")
             let refused = try ruin.left.run(["centre", "recover", "go-on"])
             #expect(refused.status == 1 && refused.errors.contains(other.name), "\(refused)")
+            func wanted() throws -> Reading {
+                let question = ["person", "find", "--iin", "900101300017", "--basis", "Art. 9", "--purpose", "a test"]
+                return try ruin.left.json(question)["wanted"]
+            }
+            let partial = try wanted()
+            #expect(partial["state"].text == "unknown" && partial["awaited_territories"].list.count == 1, "\(partial)")
             try other.start()
             try untilTrue("nobody is waited for") { try awaited().isEmpty }
+            #expect(try wanted()["awaited_territories"].list.isEmpty)
             try untilTrue("all are told") { try other.confirmedCount() == 30 }
             let now = try Set([ruin.seat, other].flatMap { try $0.confirmed().map { "\($0)" } })
             #expect(told.subtracting(now) == [], "told numbers are what they were")

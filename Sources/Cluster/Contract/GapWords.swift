@@ -22,6 +22,16 @@ package enum GapWords {
             ru: "НЕПОЛНО: закрытие \(codes) не завершено, поэтому последние карточки оттуда могут отсутствовать")
     }
 
+    /// Returns nil if there are no such territories.
+    package static func awaitedLogs(of territories: [String]) -> Labels? {
+        guard !territories.isEmpty else { return nil }
+        let codes = territories.joined(separator: ", ")
+        return Labels(
+            en: "INCOMPLETE: the centre has lost data, and \(codes) must still resend cards; call there",
+            kk: "ТОЛЫҚ ЕМЕС: орталық деректерді жоғалтты, \(codes) карточкаларды әлі қайта жібермеді; хабарласыңыз",
+            ru: "НЕПОЛНО: центр потерял данные, а карточки из \(codes) ещё не присланы заново; позвоните туда")
+    }
+
     /// - Parameter names: value of the header `Operation.unreadableField`.
     package static func unreadableRecords(_ names: String) -> Labels {
         Labels(

@@ -11,6 +11,8 @@ package struct FreshnessAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var refused: Bool = false
     /// True if the office is being closed, and its last cards can still arrive.
     @OptionalMember package var closing: Bool = false
+    /// True if a recovered centre can lack confirmed cards that the territory has not resent yet.
+    @OptionalMember package var awaited: Bool = false
 
     package init(
         territory: String, frontier: UInt64, ageSeconds: UInt64?, refused: Bool = false, closing: Bool = false
@@ -30,6 +32,7 @@ package struct FreshnessAnswer: PlainAnswer, DescribedValue {
         ]
         if refused { members.append(.init("refused", .bool(true))) }
         if closing { members.append(.init("closing", .bool(true))) }
+        if awaited { members.append(.init("awaited", .bool(true))) }
         return .object(members)
     }
 }

@@ -107,8 +107,10 @@ package struct TerritoryOverview {
                 return line
             }
             let lacking = Set(seats.filter(node.refusedLogs.lacksEntries(of:)).map(\.territory))
+            let awaited = Set(seats.filter(\.isAwaited).map(\.territory))
             return lines.freshness.map { territory in
                 var territory = territory
+                territory.awaited = awaited.contains(territory.territory)
                 if lacking.contains(territory.territory) { (territory.refused, territory.ageSeconds) = (true, nil) }
                 return territory
             }
