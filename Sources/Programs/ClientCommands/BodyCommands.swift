@@ -126,7 +126,8 @@ struct TerritoryReseat: Command {
             A node with a backlog, or an offline node without a connected partner, needs --force-unsafe. Only \
             `esep node adopt` at the new node can then bring its entries to the centre. Until then national \
             results name a known backlog as a gap. If the entries are lost, end the gap with --node and \
-            --force-unsafe "I give up the missing entries".
+            --force-unsafe "I give up the missing entries". For entries that `esep node adopt` has reported as lost, \
+            give --node lost.
 
               esep territory reseat KZ-75 --act 3-o --basis "new building" --data centre-1
             """)
