@@ -138,6 +138,8 @@ struct PersonalActTests {
         let decision = CardPartRequest(records: stolen, subject: UInt64(before.subject), about: nil, basis: "expert 1")
         _ = try await office.service.ask(
             ServiceCall(.partCards, body: decision.bytes, caller: Self.officer))
+        let again = try await office.service.ask(ServiceCall(.partCards, body: decision.bytes, caller: Self.officer))
+        #expect(try DecisionAnswer(json: again).isRepeat)
         let after = try await owner()
         #expect(after.records == own && after.misused == stolen)
         try await office.close()

@@ -43,6 +43,10 @@ extension PersonOperations {
             try call.caller.requireNation()
             return try await isInEffect(call.request(), call.caller) ? DecisionAnswer() : nil
         }
+        handlers.repeats[.partCards] = { call throws(NodeError) in
+            try call.caller.requireNation()
+            return try await areParted(as: call.request(), call.caller) ? DecisionAnswer() : nil
+        }
         handlers.repeats[.joinRecords] = { call throws(NodeError) in
             try call.caller.requireNation()
             let request: RecordJoinRequest = try call.request()
@@ -57,8 +61,7 @@ extension PersonOperations {
         guard request.first != request.second else { return false }
         let bond = SubjectBonds.Bond(SubjectNumber(request.first), SubjectNumber(request.second))
         let act: SubjectAct = request.decision == "link" ? .link(bond) : .unlink(bond)
-        let entry = try acts.access(act.action, act.subjects, at: 0, terms: "", caller.giving(request.basis))
-        switch try await acts.dryRun([.access(entry)]).first {
+        switch try await trial([act], caller.giving(request.basis)).first {
         case .refused("linked", _)?: return true
         case .refused("not-linked", _)?:
             // The same code refuses two numbers of one subject.
@@ -67,6 +70,42 @@ extension PersonOperations {
             }
         default: return false
         }
+    }
+
+    /// Returns true if all cards are parted as the request asks. For an undo, none of them may be parted.
+    private func areParted(as request: CardPartRequest, _ caller: Caller) async throws(NodeError) -> Bool {
+        let cards = try request.records.map { text throws(NodeError) in try serial(text) }
+        var described: [Set<SubjectNumber>] = []
+        for card in cards {
+            guard let record = try NodeError.translated(store.records.find(ConfirmedNumber(card).text)) else {
+                return false
+            }
+            described.append(Set(try NodeError.translated(store.records.subjects(of: record.anchor))))
+        }
+        // Only a parted card can be restored.
+        let outcomes = try await trial(cards.map { .restore([$0]) }, caller.giving(request.basis))
+        guard !outcomes.isEmpty else { return false }
+        guard let subject = request.subject else {
+            return outcomes.allSatisfy { if case .refused("no-card", _) = $0 { true } else { false } }
+        }
+        let act = SubjectAct.part(cards, of: SubjectNumber(subject), to: request.about.map { SubjectNumber($0) })
+        // An unknown subject is refused with another code.
+        guard outcomes.allSatisfy({ if case .recorded = $0 { true } else { false } }),
+            case .refused("no-card", _)? = try await trial([act], caller.giving(request.basis)).first
+        else { return false }
+        func members(_ number: UInt64) throws(NodeError) -> [SubjectNumber] {
+            try NodeError.translated(store.subjects.subject(SubjectNumber(number))).members
+        }
+        let (former, wanted) = (try members(subject), try request.about.map(members))
+        return described.allSatisfy { $0.isDisjoint(with: former) && wanted.map($0.isDisjoint(with:)) != true }
+    }
+
+    /// Returns the outcomes that these acts would have. Changes nothing.
+    private func trial(_ planned: [SubjectAct], _ caller: Caller) async throws(NodeError) -> [OwnOutcome] {
+        let entries = try planned.map { act throws(NodeError) -> OwnAct in
+            .access(try acts.access(act.action, act.subjects, at: 0, terms: "", caller))
+        }
+        return try await acts.dryRun(entries)
     }
 
     func decide(_ decision: PersonDecision, caller: Caller) async throws(NodeError) -> DecisionAnswer {
