@@ -96,6 +96,20 @@ struct DuplicateTests {
         #expect(try held().isEmpty)
     }
 
+    @Test(arguments: [false, true]) func theFirstSenderKeepsItsCaseNumberInAnyOrder(isLate: Bool) throws {
+        let other = try fixture.seat("KZ-39")
+        func report(_ place: Int, in territory: TestTerritory, by sender: String) {
+            let numbers: [(String, Value)] = [("case_no", .text("75-1")), ("registration_no", .text("9-\(place)"))]
+            territory.register("CR-1", "R\(place)", sender: sender, numbers)
+        }
+        report(100, in: other, by: "POLICE")
+        almaty.stamp = Stamp(milliseconds: CentreFixture.noon + 1_000)
+        for place in 1...70 { report(place, in: almaty, by: "MVD") }
+        for territory in isLate ? [almaty, other] : [other, almaty] { try fixture.send(territory) }
+        let found = try fixture.store.findings.list(.init(code: "V205", isOpen: true))
+        #expect(found.map(\.body) == Array(repeating: "MVD", count: 70))
+    }
+
     @Test func aFigureIsFoundAgainBehindManyOthersOfItsBody() throws {
         let card = try #require(try generated(settings("RF-1", count: 1)).first)
         func figure(_ name: String, month: Int) -> Int64 {

@@ -85,7 +85,12 @@ extension NationalRuleEvaluator {
                 isWide || test.seeksDuplicateAmongAll(edition: record.judgingEdition) && WrittenNumbers.isNumber(text)
             view.uncut = RuleLookups(
                 domains: isWhole ? [test.kind + "." + path] : [], includesPersons: search.subject != nil)
-            for (place, other) in view.records(kind: test.kind, keyPath: path, text: text).enumerated()
+            var others = view.records(kind: test.kind, keyPath: path, text: text)
+            if search.isOfOtherSender, others.count >= CentreLimits.nationRecords, isFirst(record, among: others) {
+                view.uncut.domains.insert(test.kind + "." + path)
+                others = view.records(kind: test.kind, keyPath: path, text: text)
+            }
+            for (place, other) in others.enumerated()
             where (test.isLasting || other.acceptedMilliseconds >= first)
                 && !(test.holdsAnything && other.document == record.document && other.sender == record.sender)
             {
@@ -100,6 +105,14 @@ extension NationalRuleEvaluator {
             }
         }
         if let failure = view.failure { throw failure }
+    }
+
+    /// Returns true if a record precedes all other cards of its sender, and a card of another sender. Only such a record
+    /// can take a number from cards that were judged without it.
+    private func isFirst(_ record: DescribedRecord, among others: [NationRecord]) -> Bool {
+        let accepted = record.accepted.milliseconds
+        return others.contains { $0.sender != record.sender && $0.acceptedMilliseconds > accepted }
+            && !others.contains { $0.sender == record.sender && $0.acceptedMilliseconds < accepted }
     }
 
     /// Returns the records of a kind about the persons of these subjects; nil if there are too many cards to tell.

@@ -79,8 +79,15 @@ final class NationalRecordView: NationView {
             let found = try opened(first, having: (keyPath, text))
             guard !isWhole, first.count == CentreLimits.nationRecords else { return found }
             cut.domains.insert(domain)
-            let own = try cardsOfJudgedPersons(kind: kind).subtracting(first.map(\.anchor)).sorted()
-            return try found + opened(valid(own, kind: kind, isWhole: true)).filter { has($0, keyPath, text) }
+            let own = try cardsOfJudgedPersons(kind: kind).subtracting(first.map(\.anchor))
+            // The cards of a log that arrived late have greater numbers, but can have been accepted first.
+            let logs = Set(first.map { LogAddress(packed: $0.anchor).author })
+            let others = anchors.filter { !logs.contains(LogAddress(packed: $0).author) && !own.contains($0) }
+            let last = found.map(\.acceptedMilliseconds).max() ?? 0
+            let late = try opened(valid(others, kind: kind, isWhole: false), having: (keyPath, text))
+                .filter { $0.acceptedMilliseconds < last }
+            let ofPersons = try opened(valid(own.sorted(), kind: kind, isWhole: true))
+            return found + late + ofPersons.filter { has($0, keyPath, text) }
         }
     }
 

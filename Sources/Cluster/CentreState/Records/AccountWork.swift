@@ -284,8 +284,11 @@ struct AccountWork: ApplyComponent {
                     for name in names {
                         guard let target = try self.record(named: name) else { continue }
                         subjects.formUnion(target.subjects.values)
-                        // This link causes no claim of the record that the card names.
-                        if names.count == 1, hasArrived || previous != nil { unchanged = target.anchor }
+                        // This link causes no claim of the record that the card names, unless other cards can name
+                        // this card in turn.
+                        if names.count == 1, alike.kind != rule.kind, hasArrived || previous != nil {
+                            unchanged = target.anchor
+                        }
                     }
                 }
                 earlier.formUnion(
