@@ -107,8 +107,8 @@ extension NationalRuleEvaluator {
         if let failure = view.failure { throw failure }
     }
 
-    /// Returns true if a record precedes all other cards of its sender, and a card of another sender. Only such a record
-    /// can take a number from cards that were judged without it.
+    /// Returns true if a record precedes all other cards of its sender, and a card of another sender. Only such a
+    /// record can take a number from cards that were judged without it.
     private func isFirst(_ record: DescribedRecord, among others: [NationRecord]) -> Bool {
         let accepted = record.accepted.milliseconds
         return others.contains { $0.sender != record.sender && $0.acceptedMilliseconds > accepted }
