@@ -14,7 +14,8 @@ package struct StepBasis: Hashable, Sendable {
 
         /// - Parameter documents: all documents of a record, with blocked data.
         package init(of documents: [some OpenedDocument]) {
-            let corrections = Dictionary(grouping: documents.filter(\.entry.changesValues)) {
+            // A key path into a generic type is built at run time, which costs more than the rest of a small version.
+            let corrections = Dictionary(grouping: documents.filter { $0.entry.changesValues }) {
                 $0.entry.sender + "/" + $0.entry.document
             }
             lines = corrections.flatMap { name, copies in
@@ -23,7 +24,7 @@ package struct StepBasis: Hashable, Sendable {
                 return repeatElement(name, count: max(1, older, Set(copies.compactMap(\.contentDigest)).count))
             }.sorted()
             // Cards with one id and different content can become one record, which then shows values of both.
-            let contents = Set(documents.filter(\.entry.act.opens).flatMap(\.opened).compactMap(\.content))
+            let contents = Set(documents.filter { $0.entry.act.opens }.flatMap { $0.opened }.compactMap(\.content))
             if contents.count > 1 { lines.append("\(contents.count) contents") }
         }
     }

@@ -62,7 +62,17 @@ struct CentreReading {
 
     private typealias ListedEntry = (at: Int64, confirmed: Serial, row: ArchiveRow?)
 
-    func record(_ anchor: Int64) throws -> Record? {
+    func record(_ anchor: Int64) throws -> Record? { try record(anchor, sharing: nil) }
+
+    /// Returns a memory for the decrypted documents of many small records that are read together, because they name
+    /// one record. Nil if they are few, or if a request has a cache of its own.
+    func sharedMemory(forCardsNaming anchor: Int64, count: Int) -> RecordMemory? {
+        guard OpenedCards.current == nil else { return nil }
+        return store.opening.memories?.memory(of: LogAddress(packed: anchor), documents: count)
+    }
+
+    /// - Parameter shared: result of `sharedMemory`. A large record uses its own memory.
+    func record(_ anchor: Int64, sharing shared: RecordMemory?) throws -> Record? {
         let select = try connection.statement(
             """
             SELECT kind, territory, year, serial, day, first_number, high, low,
@@ -89,7 +99,7 @@ struct CentreReading {
         let ofRequest = isAmended ? OpenedCards.current?.memories(in: store) : nil
         let memories: RecordMemories? = isAmended ? ofRequest ?? store.opening.memories : nil
         let memory = memories?.memory(of: LogAddress(packed: anchor), documents: entries.count)
-        let decrypted = ofRequest == nil ? memory : nil
+        let decrypted = ofRequest == nil ? memory ?? shared : nil
         record.documents.reserveCapacity(entries.count)
         try store.unread.notingDamage(in: anchor) {
             for (at, confirmed, row) in entries {

@@ -38,7 +38,7 @@ struct ProceedingReading {
         var basis: StepBasis?
         for kind in proceeding.stepKinds {
             let reference = proceeding.steps.first { $0.kind == kind }?.reference
-            for (card, stored) in try self.cards(of: kind, naming: opening, in: reference) {
+            for (card, stored) in try self.cards(of: kind, naming: opening, at: opened.anchor, in: reference) {
                 steps[card.name] = (stored.anchor, card.sender)
                 var step = ProceedingCard(card, stored, values: card.writtenWithoutHeld)
                 if step.basis != nil, basis == nil { basis = try self.basis(of: opening, opened, proceeding) }
@@ -47,7 +47,7 @@ struct ProceedingReading {
             }
         }
         let later = try proceeding.validityCards.flatMap {
-            try self.cards(of: $0.kind, naming: opening, in: $0.reference)
+            try self.cards(of: $0.kind, naming: opening, at: opened.anchor, in: $0.reference)
         }
         .map { ProceedingCard($0.card, $0.stored, values: $0.card.writtenWithoutHeld) }
         guard
@@ -59,12 +59,14 @@ struct ProceedingReading {
     }
 
     private func cards(
-        of kind: String, naming opening: DescribedRecord, in reference: FieldNumber?
+        of kind: String, naming opening: DescribedRecord, at anchor: Int64, in reference: FieldNumber?
     ) throws -> [(card: DescribedRecord, stored: CentreReading.Record)] {
         guard let reference, let path = opening.edition.kind(kind)?.field(reference)?.path else { return [] }
         let token = preparer.blind.token(kind + "." + path, opening.name)
-        return try values(token).prefix(Self.stepLimit).compactMap { value in
-            guard let stored = try reading.record(Int64(value)), stored.kind == kind,
+        let anchors = try values(token).prefix(Self.stepLimit)
+        let memory = reading.sharedMemory(forCardsNaming: anchor, count: anchors.count)
+        return try anchors.compactMap { value in
+            guard let stored = try reading.record(Int64(value), sharing: memory), stored.kind == kind,
                 let card = preparer.merge(stored), card.isCase, !card.isCancelled,
                 !card.holds.holdsCard, !card.heldTargets.contains(opening.name),
                 // The index also keeps former values.
