@@ -2,6 +2,7 @@ import Accounts
 import Law
 import Records
 import Storage
+import StoreBase
 import TestSupport
 import Testing
 
@@ -112,6 +113,37 @@ struct LargeCaseTests {
         try centre.cancel("early")
         #expect(try recordReads(centre) > before)
         #expect(try centre.fixture.store.check.accounts().differences == [])
+    }
+
+    @Test func eachStepOfAProceedingIsDecryptedOnce() throws {
+        let (keys, today) = (RememberingKeys(), ProceedingStoreTests.today)
+        let fixture = try CentreFixture(opening: keys)
+        let almaty = try fixture.seat("KZ-75")
+        almaty.register(
+            "IN-1", "A", sender: "INSP",
+            [
+                ("doc_date", .day(today)), ("regime", .text("94V")), ("control_form", .text("INSP-U")),
+                ("body", .text("Инспекция")), ("term.from", .day(today)), ("subject.bin", .text("940740000109")),
+                ("subject.name_kk", .text("«Дала» ЖШС")),
+            ])
+        let opening = almaty.last
+        for place in 0..<20 {
+            almaty.register(
+                "IN-5", "D\(place)", sender: "KZ-75",
+                [
+                    ("act_ref", .text("INSP/A")), ("decision", .text("REG")), ("doc_date", .day(today)),
+                    ("seen", .text("INSP/A")),
+                ])
+            try fixture.send(almaty)
+        }
+        // The newest step can come from its own transaction.
+        let opened = try #require(keys.memories?.memory(of: opening, documents: 20)).work.opened
+        #expect((19...20).contains(opened), "\(opened)")
+        // This voter has no memory.
+        let other = try CentreFixture(isStarted: false)
+        try other.replay(fixture.history, inGroupsOf: 5, reopening: false)
+        let digests = try [fixture, other].map { try $0.store.check.stateDigests().tables.map(\.digest) }
+        #expect(digests[0] == digests[1])
     }
 
     @Test func aPaymentAfterManyRemindersCounts() throws {

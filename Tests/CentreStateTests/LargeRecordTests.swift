@@ -9,7 +9,7 @@ import Vault
 import Wire
 
 /// Opens blocks as `MirrorOpening` does, and keeps large records as a node does.
-private struct RememberingKeys: BlockDecryptor {
+struct RememberingKeys: BlockDecryptor {
     private let mirror = MirrorOpening()
     let memories: RecordMemories? = RecordMemories()
 
