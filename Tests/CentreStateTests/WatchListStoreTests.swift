@@ -87,6 +87,15 @@ import Wire
         #expect(try versions() != before && store.watch.takeChanged()?.count == 1)
     }
 
+    @Test func aHeldEndRereadsNoAccomplice() throws {
+        try centre.send(.search("W2", StatedPerson("Пак Иван", birth: "1970-01-01")))
+        let before = try versions()
+        try centre.send(.end("E", of: "W2", "DETAINED", on: "2025-09-01"))
+        #expect(try centre.findings("R360") == ["R360 E"])
+        let after = try versions()
+        #expect(after.count == 2 && Set(after).intersection(before).count == 1)
+    }
+
     /// The suite's oracle compares each state with a reading that reuses nothing.
     @Test func aFurtherNoticeOpensNoOtherNoticeOfItsPerson() throws {
         for place in 2...18 { try centre.send(.search("W\(place)", Self.asel, in: "75-\(place)")) }

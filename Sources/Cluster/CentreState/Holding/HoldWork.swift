@@ -127,7 +127,7 @@ struct HoldWork: ApplyComponent {
         let names = record.heldTargets.union(isAnyNamed ? record.references.map(\.name) : [])
         let scopes =
             record.heldClaims.map { apply.sealed($0.scope) } + names.map { AccountScope(type: "", key: "=" + $0) }
-        apply.watchChanges.note(record, anchor: stored.anchor)
+        apply.watchChanges.note(holdsOf: record, anchor: stored.anchor)
         for scope in scopes { apply.watchChanges.note(.scope(scope.key)) }
         try rows.replace(
             of: stored.anchor, by: record, region: apply.countedRegion(of: record, openedBy: stored.territory),

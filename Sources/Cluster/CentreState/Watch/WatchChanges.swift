@@ -43,6 +43,14 @@ struct WatchChanges {
         if let number = record.caseNumber { note(.caseNumber(number)) }
     }
 
+    /// Notes a record whose holds have changed. An end card without articles tells no offence, so the other wanted
+    /// persons of its case are not reread. The caller notes the scopes that the holds concern.
+    mutating func note(holdsOf record: DescribedRecord, anchor: Int64) {
+        let isEnd = !record.judgingEdition.nationPlan(of: record.kind.code).evidenceByEnds.isEmpty
+        if isEnd, record.kind.field(path: "articles") == nil { return note(.record(anchor)) }
+        note(record, anchor: anchor)
+    }
+
     /// Notes a record with its present and former subjects. A card about one person does not tell the offence of
     /// another, so the other wanted persons of its case are not reread.
     mutating func note(_ record: DescribedRecord, previous: DescribedRecord?, anchor: Int64, subjects: [SubjectNumber])
