@@ -2,6 +2,7 @@
 
 import contextlib
 import dataclasses
+import itertools
 import json
 import random
 import threading
@@ -11,7 +12,7 @@ from typing import Any
 
 import invented
 from nodes import TODAY
-from operating.cluster import Cluster, Json, Node, pause_after
+from operating.cluster import Cluster, Fatal, Json, Node, pause_after, until
 from operating.staff import Staff
 
 PURPOSE = {"basis": "case 1", "purpose": "a check"}
@@ -31,6 +32,7 @@ class Clients:
         self.cluster, self.staff = cluster, staff
         self.example = json.loads(cluster.must("catalogue", "show", "WN-1", "--example"))
         self.cards: dict[str, Card] = {}
+        self.serials = itertools.count()
         # Refusals that the log of commands already has.
         self.refusals: set[str] = set()
         self.is_over, self.submitting = threading.Event(), threading.Lock()
@@ -68,7 +70,7 @@ class Clients:
 
     def new_card(self, code: str) -> Card:
         """The office is the sender, so the card also counts after setup."""
-        serial = len(self.cards)
+        serial = next(self.serials)
         document = {name: value for name, value in self.example.items() if name not in ("settlement", "description")}
         document |= {"doc_id": f"notice-{serial}", "case_no": f"case-{serial}", "person": invented.person(serial)}
         document |= {"region": code, "sender_subject": code}
@@ -111,13 +113,21 @@ class Clients:
                 self.cards[line["document"]].numbers.add(line["number"])
         return page
 
+    def confirm_card(self, office: Node) -> Card:
+        """Registers a new card, and waits until the office shows its confirmed number."""
+        card = self.new_card(office.code)
+        if until(lambda: self.submit(card, office)) and until(lambda: self.read_numbers(office, 100) and card.numbers):
+            return card
+        raise Fatal("cards: a healthy cluster confirms no card", f"{office.name}: {office.call('node')}")
+
     def check_wanted(self, card: Card, node: Node) -> str:
         """Returns the verdict, which is empty if the node refuses."""
         response = self.read(node, "persons/find", {"iin": card.document["person"]["iin"]} | PURPOSE)
         state: str = response["wanted"]["state"] if response else ""
         self.cluster.counts[f"checks ({state or 'refused'})"] += 1
         if state == "no_open_search":
-            self.cluster.fail("wanted: Not wanted", f"{card.document['doc_id']} {card.numbers} at {node.name}")
+            notice = f"{card.document['doc_id']} of {card.code} {card.numbers}"
+            self.cluster.fail("wanted: Not wanted", f"{notice} at {node.name}, with {response['freshness']}")
         return state
 
     def register(self) -> None:

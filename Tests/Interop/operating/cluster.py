@@ -68,6 +68,8 @@ class Result:
     out: str
     text: str
     was_interrupted: bool = False
+    # True if the refusal misses a voter although all members run, as on a busy machine.
+    misses_running_voter: bool = False
 
     @property
     def is_accepted(self) -> bool:
@@ -80,7 +82,7 @@ class Result:
 
     @property
     def is_lasting_refusal(self) -> bool:
-        return self.is_definite_failure and not PASSING.search(self.text)
+        return self.is_definite_failure and not PASSING.search(self.text) and not self.misses_running_voter
 
 
 @dataclasses.dataclass(eq=False)
@@ -169,7 +171,8 @@ class Cluster:
             self.fail(f"crash: `{' '.join(words[:2])}` crashes or hangs", err)
         if process.returncode == 64:
             raise Fatal(f"status: the usage of `{' '.join(words[:2])}` has changed", err)
-        return Result(process.returncode, out.strip(), err + out)
+        misses = "are connected" in err and all(node.is_running for node in self.members())
+        return Result(process.returncode, out.strip(), err + out, misses_running_voter=misses)
 
     def must(self, *words: str, lines: str = "") -> str:
         result = self.esep(*words, lines=lines)

@@ -6,9 +6,11 @@ import signal
 import time
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
+from functools import partial
 from typing import Any
 
 from operating import centre, health, territories
+from operating.clients import Card
 from operating.cluster import PATIENCE, Cluster, Fatal, Json, Node, Skip, until
 from operating.world import World
 
@@ -37,7 +39,11 @@ def race(world: World, step: Json) -> None:
     leader = cluster.required_leader()
     sessions = [desk.session(leader, PATIENCE) for desk in world.staff.desks["operator"]]
     for office in cluster.offices()[:1]:
-        territories.burst(world, {"at": office.name, "seed": step["seed"], "count": 2000})
+        # The centre keeps up with a territory that registers. A backlog needs cards that arrive all at once.
+        limit = {"at": leader.name, "code": office.code}
+        territories.cap(world, limit | {"on": True})
+        territories.burst(world, {"at": office.name, "seed": step["seed"], "count": 800})
+        territories.cap(world, limit | {"on": False})
 
     def demote(node: Node, session: str) -> int:
         return cluster.esep("centre", "member", "demote", node.name, "--data", leader.data, session=session).status
@@ -46,6 +52,7 @@ def race(world: World, step: Json) -> None:
         statuses = list(operators.map(demote, living, sessions))
     if statuses == [0, 0] or not cluster.ask_leader("check", PATIENCE):
         raise Fatal("quorum: two changes together stop the centre", f"exit statuses {statuses}")
+    cluster.counts["races with a winner"] += 0 in statuses
     cluster.start(dead)
 
 
@@ -119,6 +126,14 @@ def recover(world: World, node: Node) -> None:
     cluster.start(node)
 
 
+def check_lost_cards(world: World, node: Node, cards: list[Card]) -> None:
+    """Checks as soon as one territory has reported. A stopped one, or one that lacks the address, may never report."""
+    if until(partial(world.clients.check_wanted, cards[0], node), 30):
+        for card in cards[1:]:
+            world.clients.check_wanted(card, node)
+        world.cluster.counts["checks during a recovery"] += 1
+
+
 def lose_centre(world: World, step: Json) -> None:
     """Loses all members, and continues from a backup or from a follower that was stopped earlier.
 
@@ -139,8 +154,7 @@ def lose_centre(world: World, step: Json) -> None:
     centre.config(world, meanwhile | step["config"])
     if step["days"]:
         centre.enact(world, meanwhile | {"days": step["days"]})
-    confirmed = len(world.clients.confirmed())
-    until(lambda: len(world.clients.confirmed()) >= confirmed + 3, 30)
+    lost_cards = [world.clients.confirm_card(office) for office in cluster.offices()]
     before = agreed_decisions(world)
     if step["away"] and len(cluster.offices()) > 1:
         cluster.stop(cluster.offices()[0])
@@ -151,8 +165,7 @@ def lose_centre(world: World, step: Json) -> None:
         territories.restore_files(world, step | {"at": survivor.name})
     recover(world, survivor)
     world.forget_backups()
-    # The checks continue for a moment without the absent territory.
-    time.sleep(3)
+    check_lost_cards(world, survivor, lost_cards)
     health.heal(world)
     if not until(lambda: decisions(survivor) == before):
         cluster.fail("recovery: a decision is lost", f"{before} became {decisions(survivor)}")

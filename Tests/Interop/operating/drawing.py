@@ -12,11 +12,14 @@ from operating.world import CODES, World
 Choice = tuple[str, float, Callable[[], Json]]
 CONCURRENT = ("member", "transfer", "rekey", "config", "enact", "import_bundle")
 DATABASES = ("store.sqlite", "store.sqlite", "index.sqlite", "keyring.sqlite")
+# Seconds for an election on a busy machine.
+ELECTION = 20
 
 
 class Drawing:
     def __init__(self, world: World, seed: int, avoided: list[str]) -> None:
         self.world, self.dice, self.avoided = world, random.Random(seed), avoided
+        self.voters: list[str] = []
 
     def chance(self, share: float) -> bool:
         return self.dice.random() < share
@@ -28,9 +31,17 @@ class Drawing:
         for place in range(count):
             yield self.draw(place + 10, planned.get(place))
 
+    def roles(self) -> dict[str, str]:
+        """Waits for a leader only if a quorum runs, so that a slow election does not change the steps."""
+        cluster = self.world.cluster
+        running = [node.is_running for node in cluster.members() if node.name in self.voters or not self.voters]
+        if roles := cluster.roles(ELECTION if 2 * sum(running) > len(running) else 0):
+            self.voters = [name for name, role in roles.items() if role == "voter"]
+        return roles
+
     def draw(self, serial: int, planned: str | None) -> Json:
         cluster, dice = self.world.cluster, self.dice
-        roles = cluster.roles(2)
+        roles = self.roles()
         members = [node.name for node in cluster.members()]
         serving = [node.name for node in cluster.members() if node.is_running]
         serving = [name for name in serving if roles.get(name, "voter") in ("voter", "learner")]

@@ -49,10 +49,7 @@ def set_up(world: World) -> None:
     Path(cluster.path("backup.pub")).write_text(cluster.must("backup", "key", "--to", cluster.path("backup.key")))
     health.heal(world)
     # Without a confirmed card, the oracles about cards would pass in vain.
-    office, clients = cluster.node("t1"), world.clients
-    card = clients.new_card(office.code)
-    if not until(lambda: clients.submit(card, office) and clients.read_numbers(office) and card.numbers):
-        raise Fatal("cards: a new cluster confirms no card", office.request("documents", card.document))
+    world.clients.confirm_card(cluster.node("t1"))
 
 
 class Execution:

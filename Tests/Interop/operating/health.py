@@ -8,6 +8,8 @@ from operating.cluster import PATIENCE, Fatal, Skip, until
 from operating.world import World
 
 ATTEMPTS = 12
+# Warnings that name the territories' nodes which have not followed a recovery or a new authority yet.
+AWAITED = ("The recovered centre can lack", "These nodes still trust the former authority")
 
 
 def complaints(world: World) -> list[str]:
@@ -18,7 +20,7 @@ def complaints(world: World) -> list[str]:
     territories.follow_closures(world)
     found: list[str] = [text for name in ("failures", "refused_logs", "damaged_nodes") for text in check.get(name, [])]
     found += [check["outage"]] if check.get("outage") else []
-    awaited = " ".join(text for text in check.get("warnings", []) if text.startswith("The recovered centre can lack"))
+    awaited = " ".join(text for text in check.get("warnings", []) if text.startswith(AWAITED))
     closing = [line["node"] for line in cluster.ask_leader("territories") or [] if line.get("closing")]
     for node in cluster.offices():
         status, own = node.call("status") or {}, node.call("node") or {}
@@ -64,8 +66,12 @@ def heal(world: World) -> None:
 
 
 def resize(world: World, size: int) -> None:
-    """Leaves a healthy centre of exactly `size` voters, without other nodes."""
+    """Leaves a healthy centre of exactly `size` voters, without other nodes.
+
+    Existing nodes get one chance of a promotion, because a new member costs three starts of the program.
+    """
     cluster = world.cluster
+    tried: set[str] = set()
     for _ in range(ATTEMPTS):
         heal(world)
         roles, leader = cluster.roles(PATIENCE), cluster.required_leader().name
@@ -75,9 +81,13 @@ def resize(world: World, size: int) -> None:
         followers = [name for name, role in roles.items() if role == "voter" and name != leader]
         others = [name for name, role in roles.items() if role in ("learner", "joined")]
         step = {"at": leader, "wait": PATIENCE}
-        if surplus := others + followers[size - 1:]:
+        missing = max(size - 1 - len(followers), 0)
+        if names := [name for name in others if name in cluster.nodes and name not in tried][:missing]:
+            tried.update(names)
+            centre.member(world, step | {"verb": "promote", "nodes": names, "wait": 60})
+        elif surplus := others + followers[size - 1:]:
             centre.member(world, step | {"verb": "remove", "nodes": surplus[:1]})
-        elif names := [world.spare_name() for _ in range(size - 1 - len(followers))]:
+        elif names := [world.spare_name() for _ in range(missing)]:
             with contextlib.suppress(Skip):
                 for name in names:
                     processes.join(world, step | {"node": name})
