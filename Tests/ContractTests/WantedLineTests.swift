@@ -138,17 +138,6 @@ struct WantedLineTests {
         #expect(try Self.lines(answer)[0] == "Not wanted · territories not heard from in the last hour: 1")
     }
 
-    @Test func aRecoveredCentreClearsNobodyUntilAllTerritoriesHaveResent() throws {
-        var awaited = FreshnessAnswer(territory: "KZ-62", frontier: 4, ageSeconds: nil)
-        awaited.awaited = true
-        let verdict = WantedAnswer(searches: [], freshness: [awaited])
-        #expect(verdict.state == .unknown && !verdict.isComplete && verdict.awaitedTerritories == ["KZ-62"])
-        let answer = PersonFindAnswer(freshness: [awaited], subjects: [Self.person([])]).answering(verdict)
-        #expect(WantedAnswer(answer, about: answer.subjects[0]).state == .unknown)
-        let first = try Self.lines(answer)[0]
-        #expect(first.hasPrefix("NOT KNOWN WHETHER WANTED") && first.contains("KZ-62"), "\(first)")
-    }
-
     @Test func aChosenPersonIsNotClearedWhileTheAnswerHasAGap() {
         var (cut, crowded) = (Self.person([]), Self.person([]))
         (cut.searchesLeftOut, crowded.isPartlyCompared) = (2, true)

@@ -190,10 +190,10 @@ extension ProcessTests {
                 return try ruin.left.json(question)["wanted"]
             }
             let partial = try wanted()
-            #expect(partial["state"].text == "unknown" && partial["awaited_territories"].list.count == 1, "\(partial)")
+            #expect(partial["state"].text == "unknown" && partial["refused_territories"].list.count == 1, "\(partial)")
             try other.start()
             try untilTrue("nobody is waited for") { try awaited().isEmpty }
-            #expect(try wanted()["awaited_territories"].list.isEmpty)
+            #expect(try wanted()["refused_territories"].list.isEmpty)
             try untilTrue("all are told") { try other.confirmedCount() == 30 }
             let now = try Set([ruin.seat, other].flatMap { try $0.confirmed().map { "\($0)" } })
             #expect(told.subtracting(now) == [], "told numbers are what they were")

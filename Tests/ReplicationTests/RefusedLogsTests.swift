@@ -56,7 +56,7 @@ struct RefusedLogsTests {
         logs.endUndelivered(seat.author, delivered: 2)
         logs.note(seat.author, first: 3, reason: "closed", at: 200)
         logs.noteUndelivered(seat.author, first: 3)
-        #expect(!logs.hasUndeliveredEntries(seat) && logs.isEmpty)
+        #expect(!logs.hasUndeliveredEntries(seat) && !logs.lacksEntries(of: seat))
     }
 
     @Test func aRefusalEndsWhenItsEntryArrivesItsSeatClosesOrNothingIsLeftToSend() {

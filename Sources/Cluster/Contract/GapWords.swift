@@ -7,9 +7,9 @@ package enum GapWords {
         guard !territories.isEmpty else { return nil }
         let codes = territories.joined(separator: ", ")
         return Labels(
-            en: "INCOMPLETE: the centre refuses the log of \(codes), so newer cards from there are missing",
-            kk: "ТОЛЫҚ ЕМЕС: орталық \(codes) журналын қабылдамайды, сондықтан ол жақтың жаңа карточкалары жоқ",
-            ru: "НЕПОЛНО: центр не принимает журнал \(codes), поэтому новые карточки оттуда отсутствуют")
+            en: "INCOMPLETE: the centre lacks a part of the log of \(codes), so cards from there can be missing",
+            kk: "ТОЛЫҚ ЕМЕС: орталықта \(codes) журналының бір бөлігі жоқ, ол жақтың карточкалары болмауы мүмкін",
+            ru: "НЕПОЛНО: в центре нет части журнала \(codes), поэтому карточки оттуда могут отсутствовать")
     }
 
     /// Returns nil if there are no such territories.
@@ -20,16 +20,6 @@ package enum GapWords {
             en: "INCOMPLETE: the closing of \(codes) has not finished, so the last cards from there can be missing",
             kk: "ТОЛЫҚ ЕМЕС: \(codes) жабылуы аяқталған жоқ, сондықтан ол жақтың соңғы карточкалары болмауы мүмкін",
             ru: "НЕПОЛНО: закрытие \(codes) не завершено, поэтому последние карточки оттуда могут отсутствовать")
-    }
-
-    /// Returns nil if there are no such territories.
-    package static func awaitedLogs(of territories: [String]) -> Labels? {
-        guard !territories.isEmpty else { return nil }
-        let codes = territories.joined(separator: ", ")
-        return Labels(
-            en: "INCOMPLETE: the centre has lost data, and \(codes) must still resend cards; call there",
-            kk: "ТОЛЫҚ ЕМЕС: орталық деректерді жоғалтты, \(codes) карточкаларды әлі қайта жібермеді; хабарласыңыз",
-            ru: "НЕПОЛНО: центр потерял данные, а карточки из \(codes) ещё не присланы заново; позвоните туда")
     }
 
     /// - Parameter names: value of the header `Operation.unreadableField`.

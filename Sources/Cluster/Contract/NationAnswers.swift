@@ -7,12 +7,10 @@ package struct FreshnessAnswer: PlainAnswer, DescribedValue {
     package var frontier: UInt64
     /// Seconds since the last message of the territory; null before the first one, and while `refused`.
     package var ageSeconds: UInt64?
-    /// True if the centre refuses a log of the territory, and therefore lacks its newer cards.
+    /// True if the centre lacks entries of the territory: it refuses them, or they were lost and have not come back.
     @OptionalMember package var refused: Bool = false
     /// True if the office is being closed, and its last cards can still arrive.
     @OptionalMember package var closing: Bool = false
-    /// True if a recovered centre can lack confirmed cards that the territory has not resent yet.
-    @OptionalMember package var awaited: Bool = false
 
     package init(
         territory: String, frontier: UInt64, ageSeconds: UInt64?, refused: Bool = false, closing: Bool = false
@@ -32,7 +30,6 @@ package struct FreshnessAnswer: PlainAnswer, DescribedValue {
         ]
         if refused { members.append(.init("refused", .bool(true))) }
         if closing { members.append(.init("closing", .bool(true))) }
-        if awaited { members.append(.init("awaited", .bool(true))) }
         return .object(members)
     }
 }

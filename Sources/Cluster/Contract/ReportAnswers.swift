@@ -216,7 +216,7 @@ package struct ReportRunAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var unreadRecords: UInt64? = nil
     /// True if the centre was recomputing its statistics, so that the figures are incomplete; absent otherwise.
     @OptionalMember package var isDeriving: Bool = false
-    /// Territories with a refused log. The figures can lack their cards and corrections.
+    /// Territories with refused or lost entries. The figures can lack their cards and corrections.
     @OptionalMember package var refusedTerritories: [String] = []
     /// Offices that are being closed. The figures can lack their last cards.
     @OptionalMember package var closingTerritories: [String] = []

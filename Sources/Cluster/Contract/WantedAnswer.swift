@@ -131,12 +131,10 @@ package struct WantedAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var wantedNamesakes: UInt64 = 0
     /// Number of territories that the centre has not heard from in the last hour.
     @OptionalMember package var silentTerritories: UInt64 = 0
-    /// Territories with a refused log. They are no `Gap`, because released clients reject an unknown one.
+    /// Territories with refused or lost entries. They are no `Gap`, because released clients reject an unknown one.
     @OptionalMember package var refusedTerritories: [String] = []
     /// Offices that are being closed. Their last cards can still arrive.
     @OptionalMember package var closingTerritories: [String] = []
-    /// Territories that have not yet resent the cards that a recovered centre has lost.
-    @OptionalMember package var awaitedTerritories: [String] = []
     /// Records with conflicting values, except those that the first search names.
     @OptionalMember package var conflicts: [ConflictMark] = []
     /// Senders whose legacy registers are still being loaded.
@@ -157,8 +155,7 @@ extension WantedAnswer {
         let searches = searches.sorted { $0.urgency < $1.urgency }.filter { numbers.insert($0.entry.number).inserted }
         let refused = freshness.filter(\.refused).map(\.territory)
         let closing = freshness.filter(\.closing).map(\.territory)
-        let awaited = freshness.filter(\.awaited).map(\.territory)
-        let lacksLogs = !refused.isEmpty || !closing.isEmpty || !awaited.isEmpty
+        let lacksLogs = !refused.isEmpty || !closing.isEmpty
         let canHideSearch = !gaps.isEmpty || needsName || lacksLogs || conflicts.contains(where: \.affectsWanted)
         self.init(
             state: searches.first?.state ?? (leftOut > 0 ? .perhaps : canHideSearch ? .unknown : .noOpenSearch),
@@ -166,8 +163,8 @@ extension WantedAnswer {
         isArmed = searches.contains(where: \.isArmed)
         (self.leftOut, self.gaps, self.openLoads, self.needsName) = (leftOut, gaps, openLoads, needsName)
         self.conflicts = conflicts.filter { searches.first?.entry.conflicts.contains($0) != true }
-        (refusedTerritories, closingTerritories, awaitedTerritories) = (refused, closing, awaited)
-        silentTerritories = UInt64(freshness.count { $0.isSilent && !$0.refused && !$0.awaited })
+        (refusedTerritories, closingTerritories) = (refused, closing)
+        silentTerritories = UInt64(freshness.count { $0.isSilent && !$0.refused })
     }
 
     /// Creates the view for a reader who has picked one of the found persons.
@@ -212,8 +209,7 @@ extension WantedAnswer {
 
     /// True if the centre has and can read all data that it should have compared.
     package var isComplete: Bool {
-        gaps.isEmpty && refusedTerritories.isEmpty && closingTerritories.isEmpty && awaitedTerritories.isEmpty
-            && !needsName
+        gaps.isEmpty && refusedTerritories.isEmpty && closingTerritories.isEmpty && !needsName
     }
 
     /// Creates the first line of one entry; nil if the entry is no open search.

@@ -39,7 +39,6 @@ package struct WantedWords: Sendable {
         if answer.needsName { line.parts.append(Self.addName[language]) }
         if let gap = GapWords.refusedLogs(of: answer.refusedTerritories) { line.parts.append(gap[language]) }
         if let gap = GapWords.closingOffices(answer.closingTerritories) { line.parts.append(gap[language]) }
-        if let gap = GapWords.awaitedLogs(of: answer.awaitedTerritories) { line.parts.append(gap[language]) }
         if !answer.openLoads.isEmpty { line.parts.append(fill(Self.loading, answer.openLoads.abridged)) }
         if answer.searches.isEmpty, answer.wantedNamesakes > 0 {
             line.parts.append(fill(Self.namesakes, String(answer.wantedNamesakes)))

@@ -8,7 +8,7 @@ package enum FreshnessText {
     static func heard(_ freshness: [FreshnessAnswer]) -> String {
         let each = freshness.map { one in
             let heard = DisplayText.age(one.ageSeconds) + (one.closing ? "; BEING CLOSED, more can arrive" : "")
-            let age = one.refused ? "later entries REFUSED" : one.awaited ? "NOT RESENT since the recovery" : heard
+            let age = one.refused ? "entries MISSING" : heard
             return "\(one.territory) to entry \(one.frontier) (\(age))"
         }
         return each.isEmpty ? "No territory has sent data yet." : "Data received: " + each.joined(separator: ", ") + "."

@@ -57,8 +57,6 @@ package final class RefusedLogs: Sendable {
         saved = Mutex(stored)
     }
 
-    package var isEmpty: Bool { rows.withLock { $0.allSatisfy(\.isGivenUp) } }
-
     package var bytes: [UInt8] { JSONValue.values(rows.withLock { $0 }).bytes() }
 
     /// Returns why the centre refuses a seat's log; nil if it does not.
@@ -82,9 +80,11 @@ package final class RefusedLogs: Sendable {
         rows.withLock { $0.contains { $0.author == seat.author.number && $0.isReplaced && !$0.isGivenUp } }
     }
 
-    /// Returns true if the centre lacks undelivered entries of the seat, or lost entries of its territory.
+    /// Returns true if the centre lacks undelivered entries of the seat or lost entries of its territory, or if it
+    /// awaits the seat's entries after a recovery.
     package func lacksEntries(of seat: CentreSeat) -> Bool {
-        hasUndeliveredEntries(seat) || rows.withLock { $0.contains { $0.lostIn == seat.territory } }
+        if seat.isAwaited || hasUndeliveredEntries(seat) { return true }
+        return rows.withLock { $0.contains { $0.lostIn == seat.territory } }
     }
 
     /// - Parameter territories: result of `CentreStore.territoriesWithLostEntries`.
@@ -154,11 +154,10 @@ package final class RefusedLogs: Sendable {
 }
 
 extension CentreActs {
-    /// Returns the codes of the territories with a refused log, as the leader knows them. Call this before reading a
-    /// result.
+    /// Returns the codes of the territories with refused or lost entries, as the leader knows them. Call this before
+    /// reading a result.
     package func refusedTerritories() throws(NodeError) -> [String] {
         if let read = FollowerReads.current { return read.confirmed.refused }
-        guard !node.refusedLogs.isEmpty else { return [] }
         let contacts = node.published.contacts
         let seats = try NodeError.translated(node.store.seats())
         let logs = node.refusedLogs

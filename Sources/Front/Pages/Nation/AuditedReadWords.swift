@@ -159,7 +159,7 @@ struct AuditedReadWords {
     private func lastContacts(_ territories: [FreshnessAnswer]) -> String {
         territories.sorted { ($0.ageSeconds ?? .max) > ($1.ageSeconds ?? .max) }.map { one in
             let since = one.ageSeconds.map { visit.moment(visit.now - min(visit.now, $0 * 1000)) } ?? visit(Self.never)
-            return "\(territory(one.territory)) (\(one.refused ? visit(ClusterWords.refused) : since))"
+            return "\(territory(one.territory)) (\(one.refused ? visit(ClusterWords.lacksEntries) : since))"
         }.joined(separator: "; ")
     }
 

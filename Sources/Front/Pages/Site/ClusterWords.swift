@@ -93,7 +93,8 @@ enum ClusterWords {
     }
 
     private static let closing = Labels(en: "being closed", kk: "жабылып жатыр", ru: "закрывается")
-    static let refused = Labels(en: "log refused", kk: "журнал қабылданбайды", ru: "журнал не принимается")
+    static let lacksEntries = Labels(en: "entries missing", kk: "жазбалар жетіспейді", ru: "не хватает записей")
+    private static let refused = Labels(en: "log refused", kk: "журнал қабылданбайды", ru: "журнал не принимается")
     private static let stalled = Labels(
         en: "replication stalled", kk: "карточкалар жетпей тұр", ru: "карточки не доходят")
     private static let megabytes = Labels(en: "MB", kk: "МБ", ru: "МБ")

@@ -100,17 +100,10 @@ package struct TerritoryOverview {
     package func freshness(of seats: [CentreSeat]) -> [FreshnessAnswer] {
         reports.freshness.list(for: seats) {
             let now = SystemClock.wallMilliseconds
-            let lines = seats.watched.map { seat in
-                var line = line(of: seat, now: now)
-                // A recovered centre can lack entries that it had at the last contact.
-                if seat.isAwaited { (line.lastContactSeconds, line.stalledSeconds) = (nil, nil) }
-                return line
-            }
+            let lines = seats.watched.map { line(of: $0, now: now) }
             let lacking = Set(seats.filter(node.refusedLogs.lacksEntries(of:)).map(\.territory))
-            let awaited = Set(seats.filter(\.isAwaited).map(\.territory))
             return lines.freshness.map { territory in
                 var territory = territory
-                territory.awaited = awaited.contains(territory.territory)
                 if lacking.contains(territory.territory) { (territory.refused, territory.ageSeconds) = (true, nil) }
                 return territory
             }
