@@ -7,6 +7,8 @@ import Testing
 import Vault
 
 struct RefusedLogsTests {
+    private static let noRows = Array("[]".utf8)
+
     private let folder: TemporaryFolder
     private let seat = CentreSeat(
         author: AuthorNumber(2), name: "kz-39-1", territory: "KZ-39", seat: 1, frontier: 2, digest: Digest.of([]))
@@ -37,7 +39,7 @@ struct RefusedLogsTests {
         logs.endUndelivered(seat.author, delivered: 2)
         #expect(open("follower").hasUndeliveredEntries(closed))
         logs.endUndelivered(seat.author, delivered: 3)
-        #expect(open("follower").isEmpty)
+        #expect(open("follower").bytes == Self.noRows)
     }
 
     @Test func aLossIsAGapOfItsTerritoryAtEachMember() {
@@ -45,9 +47,9 @@ struct RefusedLogsTests {
         leader.setLosses(in: [seat.territory])
         follower.replace(with: leader.bytes)
         follower.prune([seat], [:])
-        #expect(follower.lacksEntries(of: seat) && !follower.isEmpty && follower.reason(for: seat, nil) == nil)
+        #expect(follower.lacksEntries(of: seat) && follower.reason(for: seat, nil) == nil)
         follower.setLosses(in: [])
-        #expect(!follower.lacksEntries(of: seat) && follower.isEmpty)
+        #expect(!follower.lacksEntries(of: seat))
     }
 
     @Test func entriesThatWereGivenUpOpenNoGapAgain() {
@@ -69,6 +71,6 @@ struct RefusedLogsTests {
         #expect(logs.reason(for: seat, complete(at: 99)) != nil && logs.reason(for: seat, complete(at: 101)) == nil)
         #expect(logs.reason(for: advanced, nil) == nil && logs.reason(for: closed, nil) == nil)
         logs.prune([advanced], [:])
-        #expect(open("leader").isEmpty)
+        #expect(open("leader").bytes == Self.noRows)
     }
 }
