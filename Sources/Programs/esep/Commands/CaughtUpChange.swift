@@ -49,7 +49,7 @@ struct CaughtUpChange {
         if let refusal = try await refusal() { return .failure(refusal) }
         do {
             return .success(try await client.ask(.changeMembers, request))
-        } catch let problem as ProblemAnswer where problem.awaitsNewVoters {
+        } catch let problem as ProblemAnswer where problem.awaitsNewVoters || Self.refusesNodes(problem) {
             return .failure(problem)
         }
     }
@@ -61,10 +61,14 @@ struct CaughtUpChange {
         do {
             let _: MemberChangeAnswer = try await client.ask(.changeMembers, plan)
             return nil
-        } catch let problem as ProblemAnswer where problem.code == "refused" && problem.field == "nodes" {
-            // A dry run refuses the nodes themselves, and not the resulting group, only for this reason.
+        } catch let problem as ProblemAnswer where Self.refusesNodes(problem) {
             return problem
         }
+    }
+
+    /// Returns true if a new voter is away or lacks entries. Other refusals concern the resulting group.
+    private static func refusesNodes(_ problem: ProblemAnswer) -> Bool {
+        problem.code == "refused" && problem.field == "nodes"
     }
 
     /// Returns the number of entries that the slowest of the nodes lacks. It is 0 while the leader does not know it.
