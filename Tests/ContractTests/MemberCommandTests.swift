@@ -23,8 +23,8 @@ import esep
         try await command.run()
     }
 
-    private static func refused(_ detail: String) -> CannedNode.Answer {
-        let problem = ProblemAnswer(code: "refused", status: 422, title: "", detail: Sentence(detail), field: "nodes")
+    private static func refused(_ detail: String, field: String = "nodes") -> CannedNode.Answer {
+        let problem = ProblemAnswer(code: "refused", status: 422, title: "", detail: Sentence(detail), field: field)
         return CannedNode.Answer(status: 422, body: problem.json)
     }
 
@@ -78,10 +78,19 @@ import esep
         #expect(node.requests.count == 8)
     }
 
+    @Test func aPromotionWaitsForANodeThatDropsOutAfterTheDryRun() async throws {
+        let (plan, offline) = (Self.change(isDone: false), Self.refused("centre-2 is not connected now."))
+        let empty = CannedNode.Answer(status: 200, body: .array([]))
+        let node = try CannedNode(directory: folder.url.path, [plan, offline, empty, plan, Self.change(isDone: true)])
+        defer { node.close() }
+        try await run("promote", "centre-2")
+        #expect(node.requests.count == 5)
+    }
+
     @Test func aPromotionDoesNotWaitForWhatTimeCannotMend() async throws {
         let node = try CannedNode(
             directory: folder.url.path,
-            [Self.change(isDone: false), Self.refused("centre-2 was removed.")])
+            [Self.change(isDone: false), Self.refused("centre-2 was removed.", field: "")])
         defer { node.close() }
         await #expect(throws: ExitCode(1)) { try await run("promote", "centre-2") }
         #expect(node.requests.count == 2)
