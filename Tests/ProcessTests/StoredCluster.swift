@@ -1,5 +1,6 @@
 import Contract
 import Foundation
+import Law
 import NodeBase
 import Storage
 import TestSupport
@@ -240,6 +241,7 @@ final class StoredCluster {
                 // Release 5 compares more facts of two persons.
                 if question.words.first == "person", level ?? 1 < 5 { moving.insert("same") }
                 moving.formUnion(leftOut(of: question, old, new))
+                moving.formUnion(markedAsIncomplete(old["wanted"], new["wanted"]))
                 let difference = new.difference(from: old, except: moving, grows: grows)
                 #expect(difference == nil, "\(file), \(seat.name): esep \(question.words.joined(separator: " "))")
             }
@@ -305,6 +307,14 @@ final class StoredCluster {
         let bytes = Array(try #require(Data(base64Encoded: lines.joined())))
         let header = try #require(bytes.firstRange(of: [0x03, 0x42, 0x00, 0x04]))
         return Array(bytes[header.upperBound...].prefix(64))
+    }
+
+    /// Checks and returns the member of a wanted check in which a moved centre names the territories that it awaits.
+    private func markedAsIncomplete(_ old: Reading, _ new: Reading) -> Set<String> {
+        let awaited = new["refused_territories"].list.compactMap(\.text)
+        guard let text = old["text"].text, let gap = GapWords.refusedLogs(of: awaited) else { return [] }
+        #expect(new["text"].text?.replacing(" · " + gap.en, with: "") == text, "\(file): \(new)")
+        return ["text"]
     }
 
     /// Checks and returns the members in which release 5 leaves out what leads to destroyed data.
